@@ -136,7 +136,7 @@ export function withoutFillers(row: BankRow): BankRow {
   return { ...row, cells: Object.fromEntries(cells) };
 }
 
-/** What the direction column and the amounts of the whole file say about each row's direction. */
+/** Finds out how the file marks directions: with words, with a plus sign, or with signed amounts. */
 export async function surveyDirections(table: Pick<Table, 'rows' | 'layout'>) {
   let [hasPlus, hasWords, hasSigns] = [false, false, false];
   if (table.layout.columns.some(({ name }) => name === 'direction'))

@@ -6,7 +6,7 @@ import { type Doubt, option } from '../../domain/imports/doubt.ts';
 import { findExportedHeadings } from '../../domain/imports/exported-headings.ts';
 import { UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem, QuestionOption } from '../../domain/imports/question.ts';
-import { itemOf } from '../../domain/imports/question-items.ts';
+import { itemOf, valuesOf } from '../../domain/imports/question-items.ts';
 import type { RowClaim, UnreadCell } from '../../domain/imports/unread-cells.ts';
 import {
   areFreeTexts,
@@ -23,7 +23,7 @@ import type { TableInContext } from './import-kind.ts';
 import { layoutKeyOf } from './recognise-kind.ts';
 import type { DoubtFinder } from './screened-kind.ts';
 
-/** What differs between the kinds of import. */
+/** The texts and options of the question, which each kind of import chooses. */
 export interface UnreadColumns {
   /** The sentences after the names of the columns. */
   readonly ask: Text;
@@ -50,8 +50,6 @@ export const allClaim =
     rows.map(() => claim);
 
 const NAMED_MAX = 8;
-const VALUES_SHOWN_MAX = 200;
-const VALUE_LENGTH_MAX = 80;
 
 interface Mention extends UnreadCell {
   /** Of the row in the table. */
@@ -147,23 +145,14 @@ function itemsOf(column: readonly Mention[], scope: string, answers: Answers): [
   return [...groups].map(([key, own]) => {
     const first = own[0]!;
     const { cell, claim, result } = first;
+    const cells = own.map((one) => one.cell);
     const item = isOfWhole(first)
-      ? { ...itemOf(heading), ...valuesOf(own), code: codeOf(key) }
+      ? { ...itemOf(heading), ...valuesOf(cells, maskLongNumbers), code: codeOf(key) }
       : { ...itemOf(heading, result === null ? cell : `${cell} (${result})`), code: codeOf(key) };
     // Nobody can know in advance that a transfer with an unknown outcome has failed.
     const isOnce = isOfWhole(first) ? isUnnamed(heading) : claim === 'FAILED' && isUndecided(cell);
     return [isOnce ? { ...item, code: item.code.replace('ITEM', 'TEXT'), rememberedAs: null } : item, own];
   });
-}
-
-/** The rarest values come first, because they are the likeliest to matter. */
-function valuesOf(mentions: readonly Mention[]): Pick<QuestionItem, 'values' | 'valueCount'> {
-  const groups = Map.groupBy(mentions, ({ cell }) => cell);
-  const values = [...groups]
-    .sort(([, one], [, other]) => one.length - other.length)
-    .slice(0, VALUES_SHOWN_MAX)
-    .map(([cell]) => maskLongNumbers(cell).slice(0, VALUE_LENGTH_MAX).toWellFormed());
-  return { values, valueCount: groups.size };
 }
 
 function questionOf({ ask, options }: UnreadColumns, headings: readonly string[]): Question {

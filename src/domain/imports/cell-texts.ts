@@ -44,7 +44,7 @@ export interface UnreadColumn extends TextColumn {
   readonly mayBeOfLease: boolean;
 }
 
-/** What a cell's text depends on. */
+/** The row and its stored roof, which decide whether a cell is harmless. */
 export interface RowFacts {
   readonly cells: Readonly<Record<string, string | null | undefined>>;
   /** Null for a new roof. */

@@ -5,6 +5,8 @@ import { findAnswer } from './doubt.ts';
 import type { Answers, Question, QuestionItem, QuestionOption } from './question.ts';
 
 const SHOWN_LENGTH_MAX = 200;
+const VALUES_SHOWN_MAX = 200;
+const VALUE_LENGTH_MAX = 80;
 
 export const itemCodeOf = (digest: string): string => `ITEM_${digest.slice(0, 20).toUpperCase()}`;
 
@@ -33,6 +35,19 @@ export function itemOf(heading: string, value: string | null = null): QuestionIt
 export function columnCodesOf(heading: string): { readonly asked: string; readonly known: string } {
   const known = itemOf(heading, '(whole column)').code;
   return { asked: known.replace('ITEM', 'COLUMN'), known };
+}
+
+/** The rarest values come first, because they are the likeliest to matter. */
+export function valuesOf(
+  cells: readonly string[],
+  mask = (cell: string): string => cell,
+): Pick<QuestionItem, 'values' | 'valueCount'> {
+  const groups = Map.groupBy(cells, (cell) => cell);
+  const values = [...groups]
+    .sort(([, one], [, other]) => one.length - other.length)
+    .slice(0, VALUES_SHOWN_MAX)
+    .map(([cell]) => mask(cell).slice(0, VALUE_LENGTH_MAX).toWellFormed());
+  return { values, valueCount: groups.size };
 }
 
 export function optionsOfItem({ options }: Question, { households = [] }: QuestionItem): QuestionOption[] {

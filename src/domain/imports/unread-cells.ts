@@ -11,7 +11,7 @@ import { classOfColumn, hasExpectedForm, isHarmlessRemark } from './harmless-wor
 import { saysPaid } from './recognition.ts';
 import { isGrave } from './remarks.ts';
 
-/** What a row says if its unread cells are ignored: rent is due, was paid or was not paid, or the bank has moved money. */
+/** A row's meaning without its unread cells: rent is due, was paid or was not paid, or the bank has moved money. */
 export type RowClaim = 'DUE' | 'PAID' | 'FAILED' | 'MOVED';
 
 export interface KnownRow {

@@ -5,7 +5,7 @@ import type { FoundText } from '../../../../domain/imports/cell-texts.ts';
 import type { Doubt } from '../../../../domain/imports/doubt.ts';
 import { STOP } from '../../../../domain/imports/open-questions.ts';
 import type { Answers, QuestionItem } from '../../../../domain/imports/question.ts';
-import { columnCodesOf, itemOf } from '../../../../domain/imports/question-items.ts';
+import { columnCodesOf, itemOf, valuesOf } from '../../../../domain/imports/question-items.ts';
 import { inSteps } from '../../../../domain/in-steps.ts';
 import { maskLongNumbers, maskPersonalNumbers } from '../../../../domain/masked.ts';
 import { sha256Hex } from '../../../../domain/sha256.ts';
@@ -20,8 +20,6 @@ const ROOFS_ASKED_SINGLY_MAX = 20;
 const CATEGORY_ROOFS_MIN = 3;
 const THING_FORMS = ['label', 'person', 'place', 'code'] as const;
 const HOUSEHOLDS_NAMED_MAX = 8;
-const VALUES_SHOWN_MAX = 200;
-const VALUE_LENGTH_MAX = 80;
 
 export interface TextDoubt extends Pick<Doubt, 'textDigest'> {
   readonly row: RowTexts;
@@ -168,7 +166,7 @@ const namesThing = (cell: string): boolean => THING_FORMS.some((form) => hasForm
 
 function showItem(mentions: readonly Grouped[]): QuestionItem {
   const { item, shows } = mentions.find((one) => one.shows !== undefined) ?? mentions[0]!;
-  if (shows === 'values') return { ...item, ...valuesOf(mentions) };
+  if (shows === 'values') return { ...item, ...valuesOf(mentions.flatMap(({ plain }) => plain.value ?? [])) };
   if (shows === undefined) return item;
   const roofs = new Map(mentions.flatMap(({ row }) => (row.stationNo === null ? [] : [[row.roof, row]])));
   const households = [...roofs.values()]
@@ -178,17 +176,4 @@ function showItem(mentions: readonly Grouped[]): QuestionItem {
       householdName: householdName && maskPersonalNumbers(householdName),
     }));
   return { ...item, households };
-}
-
-/** The rarest values come first, because they are the likeliest to matter. */
-function valuesOf(mentions: readonly Grouped[]): Pick<QuestionItem, 'values' | 'valueCount'> {
-  const groups = Map.groupBy(
-    mentions.flatMap(({ plain }) => plain.value ?? []),
-    (value) => value,
-  );
-  const values = [...groups]
-    .sort(([, one], [, other]) => one.length - other.length)
-    .slice(0, VALUES_SHOWN_MAX)
-    .map(([value]) => value.slice(0, VALUE_LENGTH_MAX).toWellFormed());
-  return { values, valueCount: groups.size };
 }
