@@ -74,6 +74,15 @@ describe('imports: unread columns', () => {
     expect(askedOf(second)).to.deep.equal(['跟单 已付现金']);
   });
 
+  it('IMP-70 a bill’s remark and payment method are stored, but wait unless they are known to be harmless', async () => {
+    const file = bills('2026-02', '备注,支付方式', '本月扣款50元,月付', ',抵电费', '2月租金,银行转账');
+    const asked = await office.check('bills', file);
+    expect(askedOf(asked)).to.deep.equal(['备注 本月扣款50元', '支付方式 抵电费']);
+    expect(await outcomesOf(asked)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED', 'CREATED']);
+    await answerAll(office.imports, asked, 'take');
+    expect((await office.imports.rowsOf(asked.id))[0]!.values).to.include({ remark: '本月扣款50元' });
+  });
+
   it('IMP-70 an earlier payment with an unexplained value is kept for a clerk', async () => {
     const file = '合作方站号,账期,已付金额,代扣电费\nP-QH001,2026-01,100,0\nP-QH002,2026-01,100,20.00';
     const asked = await office.check('earlier-payments', file);

@@ -32,6 +32,8 @@ export interface UnreadColumns {
   readonly refusalCode?: string;
   /** A bank's code means something only in that bank's files, so an answer holds only for the same headings. */
   readonly isOfBank?: true;
+  /** The columns that are stored but take any text, such as a remark. They are asked about like unread ones. */
+  readonly freeTexts?: readonly string[];
   /** Returns a function that gives the claim of each row in a group, or null if the row changes nothing. */
   claimsIn(
     ...file: Parameters<DoubtFinder>
@@ -91,7 +93,7 @@ async function findMentions(kind: UnreadColumns, file: Parameters<DoubtFinder>):
   const [, , table] = file;
   const exported = findExportedHeadings(table.layout.columns.map(({ heading }) => heading));
   const unread = table.layout.columns.flatMap(({ name, heading, samples }, at) =>
-    name === null && samples.length > 0 && !exported.includes(heading)
+    (name === null || kind.freeTexts?.includes(name)) && samples.length > 0 && !exported.includes(heading)
       ? { at, heading, read: readingUnread(heading), isAsked: kind.askedElsewhere?.(table, at) }
       : [],
   );
@@ -161,8 +163,8 @@ function questionOf({ ask, options }: UnreadColumns, headings: readonly string[]
   return {
     code: UNEXPLAINED_CODE,
     text: {
-      en: `Rooftally does not read ${en}${hasMore ? ' and more' : ''}. ${ask.en} The answers are remembered.`,
-      zh: `系统未读取${zh}${hasMore ? '等' : ''}列。${ask.zh}以后导入时会沿用这些回答。`,
+      en: `Rooftally has not understood ${en}${hasMore ? ' and more' : ''}. ${ask.en} The answers are remembered.`,
+      zh: `系统未能理解${zh}${hasMore ? '等' : ''}列的内容。${ask.zh}以后导入时会沿用这些回答。`,
     },
     options,
     headings,

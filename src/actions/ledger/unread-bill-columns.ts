@@ -13,6 +13,7 @@ export const IN_OWN_BILLS: UnreadColumns = {
 
 export const IN_BILLS: UnreadColumns = {
   ...IN_OWN_BILLS,
+  freeTexts: ['remark', 'reason', 'rentPayMethod'],
   askedElsewhere({ basis, layout }, at) {
     const isAsked = basis === 'RENT' && layout.columns.find(isUnpaidProposal) === layout.columns[at];
     return () => isAsked;

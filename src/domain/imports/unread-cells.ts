@@ -63,12 +63,24 @@ const HARMLESS_HEADINGS: Readonly<Record<CellForm, RegExp>> = {
     '(项目|所属)?公司(名称)?|projectcompany|(合作方|代理商|经销商)(名称)?|partner|(所属)?项目(名称)?|(电站|站点)(名称|类型)',
     `${PARTY}([账卡]号)?(开户)?(银行|行|机构|支行|网点|行别)(支行)?(名称?)?|交易(行名?|网点|机构|地点|场所)|(payees|payers)?bank(name)?`,
     '付款([人方]?(户名|名称)|[人方]|单位|账[号户]名称(/卡名称)?)|(本方|账[号户]|企业|单位)(户名|名称)|payer',
-    '(收款)?(账户|卡)类型|(金额)?单位|季度|现/?转(标[志识])?',
-    '(交易|记账)?(币[种别]|货币)|currency|(交易|受理)?渠道(名称)?|channel|凭证(种类|类型)|(汇款|汇划|转账)(方式|类型)',
-    '(租金)?(支付|付款|结算)(方式|周期)|是否(脱贫户|贫困户|低保户|补[发单])|supplement',
+    '(收款)?(账户|卡)类型|季度|现/?转(标[志识])?',
+    '(交易|受理)?渠道(名称)?|channel|凭证(种类|类型)|(汇款|汇划|转账)(方式|类型)',
+    '是否(脱贫户|贫困户|低保户|补[发单])|supplement',
     '钞汇(标[志识])?|明细标志|(是否)?([跨他本同]行|行内外|加急|实时)(标[志识])?|是否.{1,4}行(账户)?',
   ),
 };
+/** Under these headings, a short word can change what an amount means, as 抵电费 or 万元 does. */
+const USUAL_VALUES: readonly (readonly [heading: RegExp, value: RegExp])[] = [
+  [
+    whole('(租金)?(支付|付款|结算)(方式|周期)', 'rentpaymethod', '(rent)?payment(method|cycle)'),
+    whole(
+      '([按每]?([半一]?年|季|月)度?[后预]?(付|结算?|支付|付款|发放)?|银行卡?|网银|[转汇][账款]|电汇|代[发付]|批量|对私|[\\p{P}\\p{S}])+',
+      '(bank|card|transfer|(month|quarter|half|year|annual)(ly)?|[-_])+',
+    ),
+  ],
+  [whole('(金额)?单位'), whole('(人民币)?\\(?元\\)?|.+公司')],
+  [whole('(交易|记账)?(币[种别]|货币)', 'currency'), whole('(人民币元?|cny|rmb|156|0{0,2}1|[-()/])+')],
+];
 /** The bank's own times of a movement. In a file of bills, a payment date says that the rent is paid. */
 const TIME_OF_PAYMENT = whole(
   '(交易|记账|入账|到账|账务|会计|起息|提交|受理|处理|执行|完成|授权|复核|审核|委托|支付|付款|代发|发放|领取|转账|汇款)?(日期?|时间)',
@@ -172,6 +184,7 @@ function isHarmless(column: Column, cell: string, row: KnownRow): boolean {
   const hasOwnForm =
     form !== undefined && (hasForm(form, cell) || (form === 'label' && LONG_NAME.test(text)));
   if (hasOwnForm || hasExpectedForm(written, cell)) return !isStatement(withoutChangingParts(cell, row));
+  if (USUAL_VALUES.some(([of, usual]) => of.test(heading) && usual.test(text))) return true;
   if (EARLIER_STEP.test(heading) && STEP_PASSED.test(text)) return true;
   if (REPEATED_AMOUNT.test(heading) && [cells.rent, cells.amount].some((own) => isSameAmount(text, own)))
     return true;

@@ -27,6 +27,7 @@ export const IN_EARLIER_PAYMENTS: UnreadColumns = {
   options: [TAKE, SKIP, WAIT],
   // A payment with this code is kept as an open bank result.
   refusalCode: 'RESULT_UNCLEAR',
+  freeTexts: ['remark'],
   claimsIn: allClaim('PAID'),
   askedElsewhere: marksOfUnpaid,
 };
