@@ -81,19 +81,26 @@ const NUMBER_FORMS = [
   `^[-+−(']{0,3}${CURRENCY}?[-+−(]{0,3}${DIGITS}(?:[-)%‰万千元角分]|${CURRENCY}|yuan){0,3}$`,
   `(?:¥|RMB|CNY)[-−]?${DIGITS}`,
   String.raw`(?<![\d,.])${DIGITS}万?元`,
+  String.raw`(?:[扣减免罚抵补款费额]|冻结|deduct\w{0,3}|withheld)\D{0,3}?${DIGITS}(?![\d,.]*[-/年月日期])`,
   String.raw`(?:":|\[)"?-?${DIGITS}"?[,}\]]`,
 ].map((form) => new RegExp(form, 'gi'));
+const NUMERAL = '[〇零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟]';
+/** A whole text, or an amount inside a text. */
+const IN_WORDS = new RegExp(
+  `^${NUMERAL}+$|(?<!${NUMERAL})${NUMERAL}+[元圆块角毛]|(?<=[扣减罚抵款])${NUMERAL}+`,
+  'gu',
+);
 /** A subtraction of doubles leaves less than this instead of 0 (ING-11). */
 const NOISE = 1e-8;
 
-/** @returns the digits of the first number other than 0; null if the value has none */
+/** @returns the digits or words of the first number other than 0; null if the value has none */
 export function findNumber(value: RawValue): string | null {
   if (value instanceof JsonNumber) return isZero(value.text) ? null : value.text;
-  if (typeof value !== 'string' || !/\p{Nd}/u.test(value)) return null;
+  if (typeof value !== 'string') return null;
   const text = value.normalize('NFKC').replace(/[\s\p{Cf}]/gu, '');
   for (const form of NUMBER_FORMS)
     for (const [, digits] of text.matchAll(form)) if (!isZero(digits!)) return digits!;
-  return null;
+  return text.match(IN_WORDS)?.find((words) => !/^[〇零]+.?$/u.test(words)) ?? null;
 }
 
 function isZero(digits: string): boolean {

@@ -36,6 +36,7 @@ describe('ignored fields', () => {
         '1E+2',
       ],
       ...['本月扣款100元', 'less ¥0.00 and ¥30', '{"id":0,"deduct":"12.50"}'],
+      ...['贰拾元', '零元伍角', '二十', '本月扣二十', '维修费：50', '9月扣款50'],
     ];
     expect(values.filter((value) => findNumber(value) === null)).to.deep.equal([]);
   });
@@ -52,6 +53,7 @@ describe('ignored fields', () => {
         '2026-09-01T08:00:00Z',
         'B-17',
         '幸福路3号',
+        ...['零元整', '第一批', '补发9月租金', '扣款日2026-09-01'],
         'red',
         true,
         null,
