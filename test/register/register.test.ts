@@ -149,6 +149,8 @@ describe('register: households', () => {
     await house.edit({ note: '只收现金' });
     await house.upload({ 联系电话: '19900001111/19900007777', 备注: '' });
     expect((await house.reveal()).note).to.equal('只收现金; 其他电话 / Other phone: 19900007777');
+    await house.edit({ phone: '19900002222、19900008888', note: '' });
+    expect((await house.reveal()).note).to.equal('其他电话 / Other phone: 19900008888');
   });
 
   for (const cell of ['9.90101E+17', '990101198410166000', '990101********6749'])

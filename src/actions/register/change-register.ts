@@ -10,10 +10,13 @@ import {
   PRIVATE_FIELDS,
   type PrivateField,
   REGISTER_FIELDS,
+  type RegisterField,
   sentenceOf,
 } from '../../domain/register/fields.ts';
+import { withFurtherPhones } from '../../domain/register/phone-numbers.ts';
 import { readDetail } from '../../domain/register/read-detail.ts';
 import {
+  detailsOf,
   findVersion,
   isSameOwner,
   listPeople,
@@ -65,17 +68,25 @@ export function editDetails(
   author: DetailAuthor,
 ): Promise<Register> {
   const values: DetailChanges = {};
-  for (const field of REGISTER_FIELDS.filter((one) => written[one] !== undefined)) {
-    const read = readDetail(field, written[field] ?? '');
-    if ('fault' in read) throw new RefusedError('invalid', 'INVALID_FIELD', sentenceOf(field, read.fault));
-    values[field] = read.value || null;
-  }
+  for (const field of REGISTER_FIELDS.filter((one) => written[one] !== undefined))
+    values[field] = requireDetail(field, written[field] ?? '');
   return store.transaction('edit household details', async (tx) => {
     const register = await getRegister(tx, stationId, lockRegisters);
     const owner = getPerson(register.owners, wanted ?? presentOwnerOf(register));
-    await writeDetails(tx, [{ register, owner, values }], 'EDIT', author);
+    const note = withFurtherPhones(
+      values.note === undefined ? detailsOf(register).note : values.note,
+      written.phone ?? '',
+    );
+    const all = note === null ? values : { ...values, note: requireDetail('note', note) };
+    await writeDetails(tx, [{ register, owner, values: all }], 'EDIT', author);
     return getRegister(tx, stationId);
   });
+}
+
+function requireDetail(field: RegisterField, written: string): string | null {
+  const read = readDetail(field, written);
+  if ('fault' in read) throw new RefusedError('invalid', 'INVALID_FIELD', sentenceOf(field, read.fault));
+  return read.value || null;
 }
 
 /** The values are returned only after the audit entry is committed. @throws RefusedError */

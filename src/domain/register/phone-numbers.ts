@@ -20,12 +20,22 @@ export function firstRunIn(text: string): string {
 export const findPhoneNumber = (text: string): string | null => splitRun(firstRunIn(text))?.number ?? null;
 
 /** The valid numbers, each once. */
-export function listPhoneNumbers(text: string): string[] {
+function listPhoneNumbers(text: string): string[] {
   const numbers = new Set<string>();
   for (const run of text.normalize('NFKC').match(RUN) ?? [])
     for (let found = splitRun(run); found !== null; found = splitRun(found.rest.replace(/^\D+/, '')))
       numbers.add(found.number);
   return [...numbers];
+}
+
+/** The register has one phone number for an owner. @returns null if the note lacks none of the further numbers */
+export function withFurtherPhones(note: string | null, phones: string): string | null {
+  const further = listPhoneNumbers(phones)
+    .slice(1)
+    .filter((number) => !note?.includes(number));
+  if (further.length === 0) return null;
+  const added = `其他电话 / Other phone: ${further.join(' ')}`;
+  return note === null ? added : `${note}; ${added}`;
 }
 
 function splitRun(run: string): { readonly number: string; readonly rest: string } | null {

@@ -14,7 +14,7 @@ import {
   type RegisterField,
 } from '../../register/fields.ts';
 import { isStoredValue, judgeCell } from '../../register/judge-cell.ts';
-import { listPhoneNumbers } from '../../register/phone-numbers.ts';
+import { withFurtherPhones } from '../../register/phone-numbers.ts';
 import type { Person } from '../../register/versions.ts';
 import { detailsOf, findOwnerNamed, hasName, presentOwnerOf, wasEdited } from '../../register/versions.ts';
 import type { Text } from '../../text.ts';
@@ -23,7 +23,6 @@ import type { ComparedRow, NumberHolder, RoofCheck } from './roof-check.ts';
 import { changing } from './roof-check.ts';
 
 const TWO_NUMBERS_LENGTH_MIN = 20;
-const FURTHER_PHONES = '其他电话 / Other phone:';
 
 /** A value that a row would store. */
 interface DetailChange {
@@ -72,12 +71,8 @@ export const keepFurtherPhones: RoofCheck = (row) => {
   if (first !== null && 'fault' in first) return null;
   const stored = detailsOf(register).note;
   const note = details.note == null || isStoredValue('note', details.note, stored) ? stored : details.note;
-  const further = listPhoneNumbers(details.phone)
-    .slice(1)
-    .filter((number) => !note?.includes(number));
-  if (further.length === 0) return null;
-  const added = `${FURTHER_PHONES} ${further.join(' ')}`;
-  return changing({ details: { ...details, note: note === null ? added : `${note}; ${added}` } });
+  const longer = withFurtherPhones(note, details.phone);
+  return longer === null ? null : changing({ details: { ...details, note: longer } });
 };
 
 /** The values that the row would store. Wrong cells are reported with the row's changes. */
