@@ -203,8 +203,9 @@ function FactField({
   const repeatIds = new Set(
     [...originals.map(({ id }) => id), stored.repeatsId ?? [], chosen.repeatsId ?? []].flat(),
   );
+  const labels = bankResult.mismatch === 'UNCERTAIN_FAILURE' ? words.factsOfUncertain : words.facts;
   const options = [
-    ...(['TRUE', 'FALSE', 'OPEN'] as const).map((says) => ({ fact: { says }, label: words.facts[says] })),
+    ...(['TRUE', 'FALSE', 'OPEN'] as const).map((says) => ({ fact: { says }, label: labels[says] })),
     ...[...repeatIds].map((id) => ({
       fact: { says: 'REPEATS' as const, repeatsId: id },
       label: names.repeats(id),
@@ -213,7 +214,7 @@ function FactField({
   return (
     <Select
       aria-label={`${words.fact} ${names.bankResult(reportId)}`}
-      style={{ width: 220 }}
+      style={{ width: 260 }}
       options={options}
       value={keyOf(chosen)}
       onSelect={(value, { fact }) => {

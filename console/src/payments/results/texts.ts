@@ -81,6 +81,11 @@ export const transferBankResults = (t: Say) => ({
     FALSE: t('False: the bank did not', '不属实：银行并未如此'),
     OPEN: t('Not known yet', '尚不确定'),
   },
+  factsOfUncertain: {
+    TRUE: t('True: failed, and nothing was paid', '属实：确已失败，银行未付款'),
+    FALSE: t('False: it has not failed', '不属实：转账并未失败'),
+    OPEN: t('Not known yet', '尚不确定'),
+  },
   ofOtherPayment: t('Belongs to another payment for this month', '属于该账期的另一次付款'),
   after: t('After saving', '保存后'),
   books: t('Books', '账面'),
