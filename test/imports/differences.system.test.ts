@@ -135,6 +135,8 @@ describe('imports: differences and their answers', () => {
     (await world.plane.ask('GET', `/imports/${id}/differences`)).body.items;
   const answersOf = async (one: Upload) => (await differencesOf(one)).map(({ answer }) => answer);
   const answer = ({ id }: Upload, answers: Answers) => office.imports.checkAgain(id, { answers });
+  const uploadCorrected = async (...rows: string[]) =>
+    answer(await upload(...rows), { EARLIER_QUESTIONS: 'settle' });
   const answerRows = async (one: Upload, ...given: string[]) =>
     answer(
       one,
@@ -241,14 +243,14 @@ describe('imports: differences and their answers', () => {
   it('IMP-33 a change by hand or a later upload settles a difference, unless that upload is declined', async () => {
     const first = await upload('甲', '乙', '丙');
     await rename(1, '甲');
-    await upload('', '', '');
+    await uploadCorrected('', '', '');
     expect(await waitingIn(first)).to.deep.equal([2]);
-    const later = await upload('甲', '户主2', '丁');
+    const later = await uploadCorrected('甲', '户主2', '丁');
     // Two roofs agree with the books now, but stay stopped until that is confirmed.
     expect(await waitingIn(first, later)).to.deep.equal([0, 3]);
     await world.plane.ask('POST', `/imports/${later.id}/decline`, {});
     expect(await waitingIn(first, later)).to.deep.equal([2, 0]);
-    const confirmed = await office.start(await upload('甲', '户主2', '丁'));
+    const confirmed = await office.start(await uploadCorrected('甲', '户主2', '丁'));
     expect(await waitingIn(first, confirmed)).to.deep.equal([0, 1]);
   });
 
@@ -318,7 +320,7 @@ describe('imports: differences and their answers', () => {
     const first = await office.start(await upload('户主1,已回购', '户主2', '户主3'));
     await office.run('stations&answers=review', '电站编号,户主姓名', 'W#1,户主1', 'W#2,户主2', 'W#3,户主3');
     expect(await waitingIn(first)).to.deep.equal([1]);
-    await upload('户主1,', '户主2,', '户主3,');
+    await uploadCorrected('户主1,', '户主2,', '户主3,');
     expect(await waitingIn(first)).to.deep.equal([0]);
   });
 

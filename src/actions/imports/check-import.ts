@@ -39,7 +39,7 @@ import { findMixUp, warnOfOtherSide } from './mix-ups.ts';
 import { recallBankLayout } from './review/bank-layouts.ts';
 import { recallTableAnswers } from './review/remembered-answers.ts';
 import { RoofQuestions } from './review/roof-questions.ts';
-import { warningOfSettled, warningOfUndo } from './review/stop-warnings.ts';
+import { warningOfUndo } from './review/stop-warnings.ts';
 import { replacingEarlier } from './review/waiting-rows.ts';
 import { sealSamples } from './samples.ts';
 import { previewUndo } from './undo-rows.ts';
@@ -200,14 +200,12 @@ async function checkTable(
       earlierLines.upToLineNo > 0 &&
       (await write((tx) => deleteSomeDifferences(tx, stored.id, earlierLines)))
     );
-    const settled = await write(async (tx) => {
+    await replacement.ask(run.store, asked, roofQuestions);
+    await write(async (tx) => {
       const lines = await replacement.save(tx, differences, roofQuestions);
       for (const step of inSteps(lines, DIFFERENCES_AT_ONCE)) await roofQuestions.save(tx, step);
-      return [...new Set(lines.map(({ stationNo }) => stationNo))];
+      if (lines.length > 0 || roofQuestions.awaitsStart) context.show({ settlesEarlier: true });
     });
-    if (settled.length > 0)
-      context.show({ settlesEarlier: true, warnings: context.continues ? [] : [warningOfSettled(settled)] });
-    if (roofQuestions.awaitsStart) context.show({ settlesEarlier: true });
     if (roofQuestions.warnings.length > 0) context.show({ warnings: roofQuestions.warnings });
   } finally {
     // If the kind refuses the whole file, an answer may be the cause, and must still be shown.

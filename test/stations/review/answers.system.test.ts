@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { addMonths, daysOf } from '../../../src/domain/month.ts';
 import { inLongForm } from '../../../src/domain/register/id-numbers.ts';
 import {
+  CORRECTED,
   csvOf,
   LAST_MONTH,
   type LedgerOffice,
@@ -429,7 +430,7 @@ describe('stations: the answers of a ledger’s review', () => {
       'EVENT_APPROVED',
     ]);
     expect((await office.eventsOf('Q1'))[0]!.status).to.equal('REJECTED');
-    await books.expectSettled(rows.with(1, edited[1]!));
+    await books.expectSettled(rows.with(1, edited[1]!), CORRECTED);
     const shown = await office.differencesOf(await books.check(edited));
     expect(shown.map((one) => `${one.stationNo} ${one.question}`)).to.have.members(Object.keys(answers));
   });

@@ -22,6 +22,9 @@ let lastSerial = 0;
 export const newCard = (): string => cardNo(++lastSerial);
 
 /** It earns 120.00 a month. */
+/** The answer that a file is the corrected version of an earlier upload. */
+export const CORRECTED = { EARLIER_QUESTIONS: 'settle' };
+
 export const roofOf = (stationNo: string, name: string, cells: LedgerRow = {}): LedgerRow => ({
   电站编号: stationNo,
   户主姓名: name,
@@ -94,9 +97,12 @@ export async function openLedgerOffice() {
       const upload = imports.upload(`${query}&partner=${partnerOrgId}`, csvOf(rows), sessions.get('li'));
       const checked = await imports.drain(await upload);
       if (Object.keys(answers).length === 0) return checked;
-      const codes = new Map(
-        (await differencesOf(checked)).map((one) => [`${one.stationNo} ${one.question}`, one.code]),
-      );
+      const codes = new Map([
+        ...checked.questions.map(({ code }) => [code, code] as const),
+        ...(await differencesOf(checked)).map(
+          (one) => [`${one.stationNo} ${one.question}`, one.code] as const,
+        ),
+      ]);
       expect([...codes.keys()]).to.include.members(Object.keys(answers));
       const given = Object.entries(answers).map(([name, answer]) => [codes.get(name), answer]);
       return imports.drain(
@@ -116,8 +122,8 @@ export async function openLedgerOffice() {
       return ended;
     }
     /** The ledger asks nothing and changes nothing. */
-    async function expectSettled(rows: readonly LedgerRow[]) {
-      const checked = await check(rows);
+    async function expectSettled(...asked: Parameters<typeof check>) {
+      const checked = await check(...asked);
       expect(checked.questions.filter(({ answer }) => answer === null)).to.deep.equal([]);
       expect(
         (await imports.rowsOf(checked.id)).filter(({ outcome }) => outcome !== 'UNCHANGED'),

@@ -4,6 +4,7 @@ import { daysOf } from '../../../src/domain/month.ts';
 import { listWaitingOf } from '../../../src/store/imports/waiting-differences.ts';
 import { confirmingPlan } from '../../support/api/confirming.ts';
 import {
+  CORRECTED,
   FIRST_MONTH,
   LAST_MONTH,
   type LedgerOffice,
@@ -84,7 +85,10 @@ describe('stations: a ledger that is outdated, incomplete or mistyped', () => {
     await books.check(rows.slice(1, 2));
     await books.check([{ 电站编号: 'C3', 联系电话: '13800000003' }]);
     expect(await waitingIn(checked)).to.equal(3);
-    await books.check(rows.map((row) => ({ ...row, 解约日期: '', 付款周期: 'PARTNER' })));
+    await books.check(
+      rows.map((row) => ({ ...row, 解约日期: '', 付款周期: 'PARTNER' })),
+      CORRECTED,
+    );
     expect(await waitingIn(checked)).to.equal(0);
   });
 

@@ -19,6 +19,7 @@ import { addUser, signedInAs } from '../../support/api/users.ts';
 import { requestConversion, runConversion } from '../../support/engine/conversions.ts';
 import { approvePublished, submitAll } from '../../support/worlds/payments.ts';
 import {
+  CORRECTED,
   csvOf,
   FIRST_MONTH,
   type LedgerOffice,
@@ -118,7 +119,7 @@ describe('stations: the open questions of a ledger', () => {
     await edit(books.one, { phone: '19900001234' });
     await edit(books.other, { township: '城关镇' });
     expect(await questions()).to.deep.equal(['OTHER_ID_NUMBER', 'OTHER_DETAIL']);
-    await books.check([withId(stored, price(39))]);
+    await books.check([withId(stored, price(39))], CORRECTED);
     await edit(books.other, { village: '东村' });
     expect(await questions()).to.deep.equal(['ROW_REFUSED']);
 
@@ -171,12 +172,14 @@ describe('stations: the open questions of a ledger', () => {
       { ...books.one, 备注: '' },
       { ...books.other, 村: '东村' },
     ];
-    const mistaken = await books.check(rows);
-    expect(mistaken.warnings.join()).to.contain(`an earlier upload about “${books.prefix}1”`);
+    const mistaken = await books.check(rows, CORRECTED);
+    expect(mistaken.questions.map(({ text }) => text).join()).to.contain(
+      `stopped the payments of “${books.prefix}1”`,
+    );
     expect([mistaken.review!.hasNewAnswers, await books.obstacles()]).to.deep.equal([true, [OPEN, PAYABLE]]);
     await office.post('li', `/imports/${mistaken.id}/decline`);
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
-    const ended = await books.start(await books.check(rows));
+    const ended = await books.start(await books.check(rows, CORRECTED));
     expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
     await books.undo(ended);
     expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
@@ -304,9 +307,13 @@ describe('stations: the open questions of a ledger', () => {
     expect(await office.balancesOf(stationNo)).to.deep.equal(['乔三 360.00']);
   });
 
-  for (const [language, title, finding] of [
-    ['zh', '标题或附注', '“备注: 纠纷”的内容未被理解，可能与租金或收款人有关。'],
-    ['en', 'Title or note', '“备注: 纠纷” is not understood, and may concern the rent or the payee.'],
+  for (const [language, title, reason] of [
+    ['zh', '标题或附注', '导入 # 时选择了止付：“备注: 纠纷”的内容未被理解，可能与租金或收款人有关。'],
+    [
+      'en',
+      'Title or note',
+      'Stopped by an answer to the import #: “备注: 纠纷” is not understood, and may concern the rent or the payee.',
+    ],
   ] as const)
     it(`IMP-37 IMP-67 a question, its receipts and its stop have one language (${language})`, async () => {
       const { one, partnerOrgId } = await begin();
@@ -329,7 +336,7 @@ describe('stations: the open questions of a ledger', () => {
       await imports.drain(await world.plane.ask('POST', `${path}/start`, { reason: 'Ledger' }, init));
       const stops = (await office.get('/payment-stops')).items;
       expect(stops.find(({ platformStationNo }) => platformStationNo === one.电站编号)!.reason).to.equal(
-        `${checked.id}: ${finding}`,
+        reason.replace('#', checked.id),
       );
     });
 

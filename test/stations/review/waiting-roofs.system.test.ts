@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import type { ImportView } from '../../../src/api/imports/import-view.ts';
 import { xlsxOf } from '../../files/write-files.ts';
 import {
+  CORRECTED,
   csvOf,
   LAST_MONTH,
   type LedgerOffice,
@@ -30,7 +31,7 @@ describe('stations: a roof waits while its row does', () => {
     office.post('li', `/imports/${id}/decline`, { reason: 'Wrong file' });
   const inboxOf = async ({ id }: ImportView) =>
     (await office.get('/inbox')).lines
-      .filter(({ code, page }) => code === 'IMPORT_UNANSWERED' && page === `/imports/${id}`)
+      .filter(({ code, page }) => code.startsWith('IMPORT_') && page === `/imports/${id}`)
       .map(({ count }) => count);
 
   for (const [story, cells] of Object.entries<LedgerRow>({
@@ -105,11 +106,34 @@ describe('stations: a roof waits while its row does', () => {
     const first = await books.start(await books.check(wrong));
     const second = await books.start(await books.check(wrong));
     expect([await inboxOf(first), await inboxOf(second)]).to.deep.equal([[], [1]]);
-    const corrected = await books.check([books.one]);
+    const corrected = await books.check([books.one], CORRECTED);
     expect([corrected.review.hasNewAnswers, await books.obstacles()]).to.deep.equal([true, [OPEN, PAYABLE]]);
     await books.start(corrected);
     expect([await books.obstacles(), await inboxOf(second)]).to.deep.equal([[PAYABLE, PAYABLE], []]);
   });
+
+  for (const [story, cells] of Object.entries<LedgerRow>({
+    'equals the books': {},
+    'has another phone number': { 联系电话: '19900004321' },
+    'has another card': { 银行卡号: newCard() },
+  }))
+    it(`IMP-65 a later file that lacks a waiting death and ${story} frees the roof only by an answer`, async () => {
+      const books = await begin({ 备注: '', 联系电话: '19900001234' });
+      const first = await books.start(await books.check([{ ...books.one, 备注: '老人作古' }, books.other]));
+      const rows = [{ ...books.one, ...cells }, books.other];
+      const older = await books.check(rows);
+      expect(older.questions.find(({ code }) => code === 'EARLIER_QUESTIONS')).to.include({
+        rows: 1,
+        answer: null,
+      });
+      await books.start(older);
+      expect([await books.obstacles(), await inboxOf(first)]).to.deep.equal([[OPEN, PAYABLE], [1]]);
+
+      const corrected = await books.check(rows, CORRECTED);
+      expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+      await books.start(corrected);
+      expect([await books.obstacles(), await inboxOf(first)]).to.deep.equal([[PAYABLE, PAYABLE], []]);
+    });
 
   it('IMP-65 a change on the household’s page does not free a row that was never written', async () => {
     const books = await begin();
@@ -233,6 +257,7 @@ describe('stations: a roof waits while its row does', () => {
     expect(await books.obstacles()).to.deep.equal([OPEN, OPEN]);
     const { questions } = await office.get(`${await office.pathOf(books.other.电站编号!)}/open-questions`);
     expect(questions[0]!.finding).to.contain(books.one.电站编号);
+    expect(checked.warnings.join()).to.contain(`also have the roofs “${books.prefix}2”`);
     const answered = await answerItems(checked, 'stop');
     expect(answered.warnings.join()).to.contain(`“${books.prefix}1”, “${books.prefix}2”`);
     await books.start(answered);

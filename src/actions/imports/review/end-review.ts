@@ -35,10 +35,12 @@ async function stopRoofs(tx: Transaction, stored: StoredImport): Promise<void> {
     [...findings.keys()].map((id) => ({ key: platformStationGuard(id) })),
   );
   const language = stored.choices?.language ?? 'en';
+  const file = stored.fileName ?? stored.id;
+  const source = { en: `Stopped by an answer to the import ${file}: `, zh: `导入 ${file} 时选择了止付：` }[
+    language
+  ];
   for (const [id, finding] of findings) {
-    const reason = `${stored.fileName ?? stored.id}: ${finding[language]}`
-      .slice(0, REASON_LENGTH_MAX)
-      .toWellFormed();
+    const reason = (source + finding[language]).slice(0, REASON_LENGTH_MAX).toWellFormed();
     await KINDS[stored.kind].stopPayments!(tx, id, { actor: stored.startedBy!, reason });
   }
 }

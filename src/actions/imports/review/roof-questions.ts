@@ -35,7 +35,7 @@ import { rowKeyOf } from '../import-kind.ts';
 import { contextOf } from '../import-table.ts';
 import { type NewDifference, storedStationNo } from './file-differences.ts';
 import { findRoofsOfLines, findRoofsOfRows } from './roofs-of-rows.ts';
-import { warningOfStops } from './stop-warnings.ts';
+import { warningOfOtherRoofs, warningOfStops } from './stop-warnings.ts';
 
 const CHANGES_PAYMENT: Text = {
   en: 'The file changes this household’s owner, card, company or rent, and is not imported yet.',
@@ -49,9 +49,12 @@ export class RoofQuestions {
   #lineNo: number;
   readonly #textDigests = new Set<string>();
   readonly #toStop = new Set<string>();
+  readonly #otherRoofNos = new Set<string>();
   /** By roof and row: whether one of its lines has no answer, so that the import's end leaves it waiting. */
   readonly #isOpen = new Map<string, boolean>();
   readonly #rowKeys = new Set<string>();
+  /** By the code of the question: the keys of its rows, answered or not. */
+  readonly #askedRowKeys = new Map<string, Set<string>>();
 
   /** @param afterLineNo the import's last line from earlier checks */
   constructor(stored: StoredImport, afterLineNo: number) {
@@ -60,7 +63,10 @@ export class RoofQuestions {
   }
 
   get warnings(): Text[] {
-    return this.#toStop.size === 0 ? [] : [warningOfStops([...this.#toStop])];
+    return [
+      ...(this.#otherRoofNos.size === 0 ? [] : [warningOfOtherRoofs([...this.#otherRoofNos])]),
+      ...(this.#toStop.size === 0 ? [] : [warningOfStops([...this.#toStop])]),
+    ];
   }
 
   /** Whether a row waits only for the start, which may then have nothing else to do. */
@@ -73,8 +79,15 @@ export class RoofQuestions {
     return this.#rowKeys.has(rowKey);
   }
 
+  hasAsked(rowKey: string, question: string): boolean {
+    return this.#askedRowKeys.get(question)?.has(rowKey) ?? false;
+  }
+
   /** The lines for the doubts that are no differences. A remark also counts for its owner's other roofs. */
   async linesOfDoubts(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
+    for (const { about, question } of asked)
+      if (typeof about === 'object')
+        this.#askedRowKeys.getOrInsertComputed(question.code, () => new Set()).add(keyOfRow(about.cells));
     const stored = asked.filter((one) => typeof one.about === 'object' && waits(one));
     const rows = [...Map.groupBy(stored, ({ about }) => about as RowPlace)];
     const names = rows.map(([{ cells, likely = cells }]) => likely);
@@ -86,9 +99,11 @@ export class RoofQuestions {
     return rows.flatMap(([row, doubts], at) => {
       const place = placeOf(row.rowNo, row.cells, ids[at]!);
       const remarks = doubts.filter(isRemark).map((one) => ofOtherRoof(one, place.stationNo));
+      const others = otherRoofs.get(ids[at] ?? '') ?? [];
+      for (const { otherNo } of others) this.#otherRoofNos.add(otherNo);
       return [
         ...this.#linesOfRoof(place, place.stationNo, doubts),
-        ...(otherRoofs.get(ids[at] ?? '') ?? []).flatMap(({ otherId, otherNo }) =>
+        ...others.flatMap(({ otherId, otherNo }) =>
           this.#linesOfRoof({ ...place, platformStationId: otherId }, otherNo, remarks),
         ),
       ];
@@ -190,9 +205,10 @@ export class RoofQuestions {
 }
 
 function placeOf(rowNo: number, cells: RowNames, platformStationId: string | null): Place {
-  const stationNo = storedStationNo(rowKeyOf(cells) ?? '');
-  return { code: null, rowNo, platformStationId, stationNo, isRemembered: 0 };
+  return { code: null, rowNo, platformStationId, stationNo: keyOfRow(cells), isRemembered: 0 };
 }
+
+const keyOfRow = (cells: RowNames): string => storedStationNo(rowKeyOf(cells) ?? '');
 
 const keyOf = ({ platformStationId, rowNo, stationNo }: Place): string =>
   `${platformStationId} ${rowNo} ${stationNo}`;

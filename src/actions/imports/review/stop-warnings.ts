@@ -1,4 +1,6 @@
-/** The warnings of a preview that name the roofs whose payments its import stops, or lets go on (IMP-65, IMP-67). */
+/** The texts of a preview that name the roofs whose payments its import stops, or lets go on (IMP-65, IMP-67). */
+import { option } from '../../../domain/imports/doubt.ts';
+import type { Question } from '../../../domain/imports/question.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
 import { quoted } from '../../../files/table-refusals.ts';
@@ -21,11 +23,33 @@ export function warningOfStops(stationNos: readonly string[]): Text {
   };
 }
 
-export function warningOfSettled(stationNos: readonly string[]): Text {
+export function warningOfOtherRoofs(stationNos: readonly string[]): Text {
   const { en, zh } = named(stationNos);
   return {
-    en: `This file no longer has the changes that raised questions in an earlier upload about ${en}. Its import lets these households be paid as the books say. If this file is the older one, decline it.`,
-    zh: `先前上传的文件中有关于电站${zh}的问题，此文件中已没有这些变动。导入此文件后，系统按现有记录向这些农户付款。如果此文件才是旧文件，请放弃它。`,
+    en: `The owners beside these remarks also have the roofs ${en}. The questions and their answers cover them too.`,
+    zh: `带有这些备注的户主还有电站${zh}，问题及其回答对这些电站同样适用。`,
+  };
+}
+
+export const SETTLE = 'settle';
+
+/** An old ledger that is uploaded by mistake lacks a waiting death or sale, just as a corrected one does. */
+export function questionOfDropped(stationNos: readonly string[]): Question {
+  const { en, zh } = named(stationNos);
+  return {
+    code: 'EARLIER_QUESTIONS',
+    text: {
+      en: `An earlier upload has stopped the payments of ${en} with a question that this file no longer raises. Is this file the corrected one?`,
+      zh: `电站${zh}因先前上传的文件中有待确认的问题而暂不付款，此文件中已没有这些内容。此文件是更正后的版本吗？`,
+    },
+    options: [
+      option('keep', 'No: the earlier questions go on waiting', '不是：先前的问题继续待确认'),
+      option(
+        SETTLE,
+        'Yes: close the earlier questions, and pay these households',
+        '是：关闭先前的问题，恢复向这些农户付款',
+      ),
+    ],
   };
 }
 

@@ -27,11 +27,13 @@ import {
   settleAnswered,
   settleDifferences,
 } from '../../../store/imports/waiting-differences.ts';
+import type { AskedQuestions } from '../asked-questions.ts';
 import type { CheckedRow } from '../import-kind.ts';
 import { rowKeyOf } from '../import-kind.ts';
 import { traceContinued } from './continued-imports.ts';
 import type { FileDifferences, NewDifference } from './file-differences.ts';
 import type { RoofQuestions } from './roof-questions.ts';
+import { questionOfDropped, SETTLE } from './stop-warnings.ts';
 
 const OWN_COLUMNS = [
   'householdName',
@@ -43,11 +45,15 @@ const OWN_COLUMNS = [
   ...REGISTER_FIELDS,
 ];
 
+type EarlierLine = Awaited<ReturnType<typeof listReplaceable>>[number];
+
 interface Replacement {
   /** Takes the verdicts of the check, group by group. */
   see(checked: readonly CheckedRow<string, unknown>[]): void;
+  /** Called after the last row. Asks whether the questions are obsolete that this file no longer raises. */
+  ask(db: Db, asked: AskedQuestions, rows: RoofQuestions): Promise<void>;
   /**
-   * Called once, after the last row.
+   * Called once, after `ask`.
    * @returns the lines that keep the replaced questions' roofs stopped until this import ends. The caller stores them.
    */
   save(db: Db, found: FileDifferences, rows: RoofQuestions): Promise<NewDifference[]>;
@@ -57,10 +63,22 @@ interface Replacement {
 export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Replacement> {
   const earlier = await listEarlier(db, stored);
   const byStationNo = Map.groupBy(earlier, ({ stationNo }) => stationNo);
-  const excused = stored.kind === 'stations' && !stored.choices?.continues ? await listExcusedRoofs(db) : [];
+  const isContinued = stored.choices?.continues !== undefined;
+  const excused = stored.kind === 'stations' && !isContinued ? await listExcusedRoofs(db) : [];
   const excusedIds = new Map(excused.map(({ id, stationNo }) => [stationNo, id]));
-  const agreeing = new Map<(typeof earlier)[number], number>();
+  /** With the number of the row that covers the line. */
+  const covered = new Map<EarlierLine, number>();
+  const kept = new Set<EarlierLine>();
   const returnedIds: string[] = [];
+  const listStopping = (found: FileDifferences) =>
+    [...covered].filter(
+      ([one]) =>
+        one.platformStationId !== null &&
+        one.field !== MISSING_ROOF &&
+        Number(one.isWaiting) === 1 &&
+        !found.isKnownOutdated(one.valueDigest) &&
+        !kept.has(one),
+    );
   return {
     see(checked) {
       for (const { row, verdict } of checked) {
@@ -68,27 +86,40 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
         if (stationNo === null || row.rowNo === ABSENT_ROW_NO) continue;
         if (excusedIds.has(stationNo)) returnedIds.push(excusedIds.get(stationNo)!);
         for (const one of byStationNo.get(stationNo) ?? [])
-          if (agreesIn(one.field, { row, verdict })) agreeing.set(one, row.rowNo);
+          if (covers(one, { row, verdict })) covered.set(one, row.rowNo);
       }
+    },
+    async ask(db, asked, rows) {
+      const withUnreadEnds = await listImportsWithUnreadEnds(db, stored.id, [...covered.keys()]);
+      for (const one of covered.keys())
+        if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) covered.delete(one);
+      if (isContinued) return;
+      const { differences } = asked;
+      const dropped = listStopping(differences).filter(
+        ([one]) => one.fileDigest !== stored.fileDigest && !isRaisedAgain(one, differences, rows),
+      );
+      const rowNos = new Map(dropped.map(([{ stationNo }, rowNo]) => [stationNo, rowNo]));
+      const question = questionOfDropped([...rowNos.keys()]);
+      const [first] = await asked.ask(
+        [...rowNos.values()].map((rowNo) => ({
+          question,
+          finding: question.text,
+          about: { rowNo, cells: {} },
+        })),
+      );
+      if (first?.answer !== SETTLE) for (const [one] of dropped) kept.add(one);
     },
     async save(tx, found, rows) {
       // The same file has been searched for its missing roofs again.
-      const isRepeated = (field: string) => field === MISSING_ROOF && stored.choices?.continues !== undefined;
-      const withUnreadEnds = await listImportsWithUnreadEnds(tx, stored.id, [...agreeing.keys()]);
-      for (const one of agreeing.keys())
-        if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) agreeing.delete(one);
-      const waitsAgain = (one: (typeof earlier)[number]) =>
+      const isRepeated = (field: string) => field === MISSING_ROOF && isContinued;
+      const waitsAgain = (one: EarlierLine) =>
         one.field === WHOLE_ROW ? rows.has(one.stationNo) : found.has(one);
-      const replaced = earlier.filter((one) => agreeing.has(one) || waitsAgain(one) || isRepeated(one.field));
+      const replaced = earlier.filter(
+        (one) => !kept.has(one) && (covered.has(one) || waitsAgain(one) || isRepeated(one.field)),
+      );
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
-      const stopping = [...agreeing].filter(
-        ([one]) =>
-          one.platformStationId !== null &&
-          one.field !== MISSING_ROOF &&
-          Number(one.isWaiting) === 1 &&
-          !found.isKnownOutdated(one.valueDigest),
-      );
+      const stopping = listStopping(found);
       const stopped = new Set(stopping.length === 0 ? [] : await listStoppedBy(tx, stored.id));
       return stopping.flatMap(([{ platformStationId, stationNo, question }, rowNo]) => {
         if (stopped.has(platformStationId!)) return [];
@@ -99,7 +130,16 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   };
 }
 
-/** An old ledger that is uploaded by mistake agrees with the books too. So it lets no money out before it is confirmed. */
+/** A corrected row may stop its roof for another cause. But no change of a card or rent explains a text. */
+function isRaisedAgain(one: EarlierLine, found: FileDifferences, rows: RoofQuestions): boolean {
+  if (one.field !== WHOLE_ROW) return found.has(one);
+  return (
+    rows.hasAsked(one.stationNo, one.question) ||
+    (one.question !== UNEXPLAINED_CODE && rows.has(one.stationNo))
+  );
+}
+
+/** A preview lets no money out, because its upload may still be declined. */
 const UNTIL_CONFIRMED = {
   code: null,
   field: WHOLE_ROW,
@@ -126,11 +166,14 @@ async function listImportsWithUnreadEnds(
   return ids;
 }
 
-function agreesIn(field: string, { row: { cells }, verdict }: CheckedRow<string, unknown>): boolean {
+function covers(
+  { field, platformStationId }: EarlierLine,
+  { row: { cells }, verdict }: CheckedRow<string, unknown>,
+): boolean {
   // A list of phone numbers does not say that a lease goes on.
   if (field === MISSING_ROOF) return statesField(cells, field);
-  // A row that has something to write waits until the later import has ended.
-  if (field === WHOLE_ROW) return verdict.outcome === 'UNCHANGED';
+  // A row of no stored roof that has something to write waits until the later import has ended.
+  if (field === WHOLE_ROW) return platformStationId !== null || verdict.outcome === 'UNCHANGED';
   if (verdict.outcome === 'REFUSED' || verdict.note?.code === 'LEFT_OUT') return false;
   return statesField(cells, field);
 }
@@ -153,7 +196,10 @@ export async function keepUnanswered(db: Db, stored: StoredImport): Promise<void
   // Doubtful payments are kept as open bank results instead (IMP-7).
   if (kind === 'results' || kind === 'earlier-payments') return;
   await keepRowsOfOpenQuestions(db, stored);
-  const earlier = (await listEarlier(db, stored)).filter(({ field }) => field === WHOLE_ROW);
+  // The check has decided about the rows of stored roofs.
+  const earlier = (await listEarlier(db, stored)).filter(
+    ({ field, platformStationId }) => field === WHOLE_ROW && platformStationId === null,
+  );
   if (earlier.length === 0) return;
   const listed = (layout?.questions ?? []).flatMap(({ code, differences }) => (differences ? code : []));
   const handled = await listHandledRowKeys(db, id, [...openRefusalCodesOf(stored), ...listed]);
@@ -175,7 +221,7 @@ function openRefusalCodesOf({ layout, choices }: StoredImport): string[] {
     .map((one) => one.refusalCode ?? one.code);
 }
 
-async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof listReplaceable> {
+async function listEarlier(db: Db, stored: StoredImport): Promise<EarlierLine[]> {
   const all = await listReplaceable(db, stored);
   const continues = stored.choices?.continues;
   if (continues !== undefined) {
@@ -203,7 +249,7 @@ async function listEarlier(db: Db, stored: StoredImport): ReturnType<typeof list
     if (columns.every(({ heading }) => own.includes(heading))) coveredIds.add(id);
     if (questions.some(({ items }) => items?.some(({ heading }) => heading === TITLE))) withTitles.add(id);
   }
-  const isLost = ({ importId, question, platformStationId }: (typeof all)[number]) =>
+  const isLost = ({ importId, question, platformStationId }: EarlierLine) =>
     isDownload && withTitles.has(importId) && question === UNEXPLAINED_CODE && platformStationId !== null;
   return all.filter((one) => one.field !== WHOLE_ROW || (coveredIds.has(one.importId) && !isLost(one)));
 }

@@ -61,6 +61,10 @@ function hasOpenQuestion({ layout, choices, groups }: ShownImport): boolean {
   return open.length > 0 && groups.some(({ outcome }) => outcome === 'REFUSED');
 }
 
+/** A file that a cashier has handed over, or that stops roofs, is listed by another source. */
+const hasOwnLine = ({ choices, stoppedCount }: ShownImport): boolean =>
+  choices?.isHandedOver === true || Number(stoppedCount) > 0;
+
 const lacksStatement = ({ groups }: ShownImport): boolean =>
   groups.some(({ code }) => ASKING_CODES.includes(code));
 
@@ -77,7 +81,7 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     actor: 'CLERK',
     words: () => ({ en: 'Import to confirm', zh: '导入待确认' }),
     read: importsThat(
-      (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one)) && !one.choices?.isHandedOver,
+      (one) => isUndecided(one) && (hasWork(one) || hasOpenQuestion(one)) && !hasOwnLine(one),
     ),
   },
   {
