@@ -4,7 +4,9 @@
  */
 import { expect } from 'chai';
 import { findWaitingFields } from '../../src/actions/ledger/waiting-fields.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { listVerifiableBills } from '../../src/store/ledger/verifications.ts';
+import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { importsOn } from '../support/api/imports.ts';
 import { type PartnerApi, type PushRequest, startPartnerApi, stationOf } from '../support/api/partner-api.ts';
@@ -94,6 +96,18 @@ describe('ledger: numbers in ignored fields', () => {
     (await world.plane.ask('GET', '/inbox')).body.lines
       .filter((line) => line.code === 'PUSHED_FIELDS_UNANSWERED' && line.page.endsWith(`/${pushId}`))
       .map(({ count }) => count);
+
+  it('VER-34 RUN-56 while an older release may run, only a push whose bills would wait is put off', async () => {
+    const partner = await openPartner();
+    await world.store.change(insertInto(AllowedRelease, { name: '0.6.9' }));
+    try {
+      expect((await partner.accept(withA(FROZEN))).code).to.equal('OLDER_RELEASE_RUNS');
+      await partner.push(withA({ colour: 'red' }));
+    } finally {
+      await world.store.change(sql`DELETE FROM ${alias(AllowedRelease)}`);
+    }
+    expect(await partner.states()).to.deep.equal([PAYABLE, PAYABLE]);
+  });
 
   it('VER-34 INB-1 a bill waits for the answer, which releases it, is audited, and holds for the next month', async () => {
     const partner = await openPartner();

@@ -22,7 +22,8 @@ import type { StationValues } from '../../../domain/pushes/pushed-fields.ts';
 import { readRowLine } from '../../../domain/pushes/row-line.ts';
 import { stationTaskCode } from '../../../domain/tasks/task-codes.ts';
 import { acceptTasks } from '../../../engine/accept-tasks.ts';
-import { BusyError } from '../../../errors/errors.ts';
+import { BusyError, unavailable } from '../../../errors/errors.ts';
+import { findOlderReleaseRefusal } from '../../../store/installation/releases.ts';
 import { numberPush } from '../../../store/installation/short-numbers.ts';
 import { askAboutFields, readFieldAnswers } from '../../../store/pushes/ignored-fields.ts';
 import { openPushes } from '../../../store/pushes/open-pushes.ts';
@@ -38,6 +39,7 @@ import { insertPush, takeAcceptNo } from '../../../store/pushes/pushes.ts';
 import type { Store } from '../../../store/store.ts';
 import type { TaskSeed } from '../../../store/tasks/tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
+import { RELEASE } from '../../../telemetry/release.ts';
 import { type AcceptanceResults, listIgnoredFields } from './acceptance-results.ts';
 import { type ReadPush, readStationLine } from './check-rows.ts';
 import { refusalOf } from './receipts.ts';
@@ -107,6 +109,8 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
     (marks, { name }, at) => (answers.get(name) === 'HARMLESS' ? marks : marks | markOf(at)),
     0n,
   );
+  if (ignoredFields.some(({ billCount }, at) => billCount > 0 && (doubtful & markOf(at)) !== 0n))
+    await requireNoOlderWorker(tx);
   const pushId = await insertPush(tx, {
     ...acceptance,
     stationCount,
@@ -133,6 +137,16 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
   // Must be last: it locks the partner's row until the commit, so that the numbers are in the order of the commits.
   await takeAcceptNo(tx, partnerOrgId, pushId);
   return pushId;
+}
+
+/** A worker of release 0.7.0 would drop the marks, and verify the bills automatically (RUN-56). */
+async function requireNoOlderWorker(tx: Transaction): Promise<void> {
+  if ((await findOlderReleaseRefusal(tx, RELEASE)) === null) return;
+  const what = {
+    en: 'During an upgrade, a push with a number in an unknown field is not accepted.',
+    zh: '系统升级期间，暂不接收未知字段中含有数字的报送。',
+  };
+  throw unavailable('OLDER_RELEASE_RUNS', what, undefined);
 }
 
 async function storeIdentity(
