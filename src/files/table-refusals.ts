@@ -1,4 +1,5 @@
 /** The limits of a table file, and the reasons for which a file is refused as a whole (FIL-8). */
+import { isUnnamed } from '../domain/imports/text-marks.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors/errors.ts';
 import type { TableLimits } from './table.ts';
@@ -26,6 +27,14 @@ export function quoted(texts: readonly (Text | string)[]): Text {
   const list = (language: keyof Text) =>
     texts.map((text) => `“${typeof text === 'string' ? shortened(text) : text[language]}”`);
   return { en: list('en').join(', '), zh: list('zh').join('、') };
+}
+
+const QUOTED_MAX = 8;
+
+/** Quotes the first texts, and says if there are more. @param mask hides the private parts of a text */
+export function quotedFirst(texts: readonly string[], mask = (text: string) => text): Text {
+  const { en, zh } = quoted(texts.slice(0, QUOTED_MAX).map((text) => mask(text)));
+  return texts.length > QUOTED_MAX ? { en: `${en} and more`, zh: `${zh}等` } : { en, zh };
 }
 
 const LISTED_ROWS_MAX = 5;
@@ -193,7 +202,7 @@ export function headingsMissing(columns: readonly Text[], unknownHeadings: reado
   const [missing, unknown] = [quoted(columns), quoted(unknownHeadings.slice(0, 30))];
   const hasUnknown = unknownHeadings.length > 0;
   // If no column is required, `columns` are all that the kind has, which is too long a list.
-  if (hasUnknown && unknownHeadings.every((one) => /^\([A-Z]+\)$/.test(one)))
+  if (hasUnknown && unknownHeadings.every(isUnnamed))
     return new RefusedError('invalid', 'HEADINGS_MISSING', {
       en: `Columns without headings are read only once they are assigned.${columns.length < 6 ? ` These are missing: ${missing.en}.` : ''}`,
       zh: `没有标题的列须指定含义后才会读取。${columns.length < 6 ? `缺少：${missing.zh}。` : ''}`,

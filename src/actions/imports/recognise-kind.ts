@@ -2,6 +2,7 @@
 
 import type { ImportChoices } from '../../domain/imports/import.ts';
 import type { Fit } from '../../domain/imports/recognition.ts';
+import { isUnnamed } from '../../domain/imports/text-marks.ts';
 import { sha256Hex } from '../../domain/sha256.ts';
 import { readCell } from '../../files/cell-values.ts';
 import { findHeadings, findMonthHeadings, type Headings } from '../../files/heading-rows.ts';
@@ -82,6 +83,6 @@ export function readValues(sheets: Sheets, columns: TableColumns, remembered: Re
 
 /** Equal for the files of all months with these headings. A column without a heading does not count. */
 export function layoutKeyOf(headings: readonly string[]): string {
-  const written = headings.filter((one) => !/^\([A-Z]+\)$/.test(one)).map(normaliseHeading);
+  const written = headings.filter((one) => !isUnnamed(one)).map(normaliseHeading);
   return `LAYOUT_${sha256Hex(written.join('\t').replace(/[0-9]/g, '')).slice(0, 16)}`;
 }

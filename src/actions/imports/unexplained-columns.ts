@@ -2,23 +2,19 @@
  * Asks one question about the unread columns of bills, payments and bank statements that are not known to be harmless
  * (IMP-70). A ledger has its own items for the same question (IMP-37).
  */
+
 import { type Doubt, option } from '../../domain/imports/doubt.ts';
 import { findExportedHeadings } from '../../domain/imports/exported-headings.ts';
 import { UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem, QuestionOption } from '../../domain/imports/question.ts';
 import { itemOf, valuesOf } from '../../domain/imports/question-items.ts';
+import { isUnnamed } from '../../domain/imports/text-marks.ts';
 import type { RowClaim, UnreadCell } from '../../domain/imports/unread-cells.ts';
-import {
-  areFreeTexts,
-  areNames,
-  isUndecided,
-  isUnnamed,
-  readingUnread,
-} from '../../domain/imports/unread-cells.ts';
+import { areFreeTexts, areNames, isUndecided, readingUnread } from '../../domain/imports/unread-cells.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import type { Text } from '../../domain/text.ts';
 import type { TableRow } from '../../files/table.ts';
-import { quoted, shortened } from '../../files/table-refusals.ts';
+import { quotedFirst, shortened } from '../../files/table-refusals.ts';
 import type { TableInContext } from './import-kind.ts';
 import { layoutKeyOf } from './recognise-kind.ts';
 import type { DoubtFinder } from './screened-kind.ts';
@@ -50,8 +46,6 @@ export const allClaim =
   async () =>
   async (rows) =>
     rows.map(() => claim);
-
-const NAMED_MAX = 8;
 
 interface Mention extends UnreadCell {
   /** Of the row in the table. */
@@ -158,13 +152,12 @@ function itemsOf(column: readonly Mention[], scope: string, answers: Answers): [
 }
 
 function questionOf({ ask, options }: UnreadColumns, headings: readonly string[]): Question {
-  const { en, zh } = quoted(headings.slice(0, NAMED_MAX).map((one) => shortened(maskLongNumbers(one))));
-  const hasMore = headings.length > NAMED_MAX;
+  const { en, zh } = quotedFirst(headings, maskLongNumbers);
   return {
     code: UNEXPLAINED_CODE,
     text: {
-      en: `Rooftally has not understood ${en}${hasMore ? ' and more' : ''}. ${ask.en} The answers are remembered.`,
-      zh: `系统未能理解${zh}${hasMore ? '等' : ''}列的内容。${ask.zh}以后导入时会沿用这些回答。`,
+      en: `Rooftally has not understood ${en}. ${ask.en} The answers are remembered.`,
+      zh: `系统未能理解${zh}列的内容。${ask.zh}以后导入时会沿用这些回答。`,
     },
     options,
     headings,

@@ -26,6 +26,7 @@ import {
 } from '../masked.ts';
 import { classOfColumn } from './harmless-words.ts';
 import type { ShownChanges } from './import.ts';
+import { isUnnamed } from './text-marks.ts';
 
 interface KindColumn {
   readonly kind: string;
@@ -145,8 +146,7 @@ export class FileMask {
   /** For a row that an earlier release has stored, whose faults are not known. A shift leaves a cell without a heading. */
   trustOfStored({ outcome, written }: Pick<RowTexts, 'written'> & { readonly outcome: string }): RowTrust {
     if (outcome !== 'REFUSED') return 'sound';
-    const isBeyond = ({ heading }: SampledColumn, at: number) =>
-      /^\([A-Z]+\)$/.test(heading) && written?.[at];
+    const isBeyond = ({ heading }: SampledColumn, at: number) => isUnnamed(heading) && written?.[at];
     return this.#columns.some(isBeyond) ? 'shifted' : 'doubtful';
   }
 

@@ -13,6 +13,9 @@ export const SHOWN_IN = ' (本行已更新 / updated in the row: ';
 /** The reader of a sheet puts this before a comment outside the rows. */
 const OTHER_COMMENT = '批注 / Comment (';
 
+/** A column without a heading is called `(F)`. In the next file, that column may hold something else. */
+export const isUnnamed = (heading: string): boolean => /^\([A-Z]+\)$/.test(heading);
+
 const TITLE_WORDS: Text = { en: 'Title or note', zh: '标题或附注' };
 const WORDS: readonly (readonly [mark: string, words: Text])[] = [
   [TITLE, TITLE_WORDS],

@@ -10,6 +10,7 @@ import { type CellForm, hasForm } from './cell-forms.ts';
 import { classOfColumn, hasExpectedForm, isHarmlessRemark } from './harmless-words.ts';
 import { saysPaid } from './recognition.ts';
 import { isGrave } from './remarks.ts';
+import { isUnnamed } from './text-marks.ts';
 
 /** A row's meaning without its unread cells: rent is due, was paid or was not paid, or the bank has moved money. */
 export type RowClaim = 'DUE' | 'PAID' | 'FAILED' | 'MOVED';
@@ -242,9 +243,6 @@ function readText(
   const speaks = row.claim !== 'MOVED' && isStatement(key);
   return { is: hasStates || isReason || speaks ? 'state' : 'word', key };
 }
-
-/** A column without a heading is called `(F)`. In the next file, that column may hold something else. */
-export const isUnnamed = (heading: string): boolean => /^\([A-Z]+\)$/.test(heading);
 
 function isSameAmount(text: string, own: string | null | undefined): boolean {
   const withoutZeros = (amount: string) =>

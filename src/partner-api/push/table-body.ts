@@ -13,6 +13,7 @@ import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
 import type { PushEvents, SourceEvent } from '../../actions/pushes/accept/station-source.ts';
 import { PUSH_COLUMNS, type PushColumn } from '../../actions/pushes/push-columns.ts';
 import { billRows, rowPointer, TableEvents, unreadFieldOf } from '../../actions/pushes/table-events.ts';
+import { isUnnamed } from '../../domain/imports/text-marks.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { findNumber } from '../../domain/pushes/ignored-fields.ts';
 import { whyOtherPartner } from '../../domain/pushes/java-fields.ts';
@@ -27,8 +28,6 @@ const LISTED_MAX = 5;
 const KNOWN_COLUMNS = Object.keys(PUSH_COLUMNS).join(', ');
 
 const PARTNER_ID = /^partner[ _-]?org[ _-]?id$/i;
-/** The reader's name for a column without a heading. Its first value is reported, because the row may be at fault. */
-const NO_HEADING = /^\([A-Z]+\)$/;
 
 const RENT_IS_PAID: Text = {
   en: 'your basis of payment (paymentBasis) is RENT, so we pay the rent and not a proposal. Ask us to change it, or remove the column',
@@ -136,7 +135,7 @@ function refuseWrongHeadings({ layout, headingRow, rowCount, basis }: BillTable,
   const doubled = ambiguous.flatMap(({ headings }) => headings);
   const unknown = strict
     ? columns.filter(
-        ({ name, heading }) => name === null && !doubled.includes(heading) && !NO_HEADING.test(heading),
+        ({ name, heading }) => name === null && !doubled.includes(heading) && !isUnnamed(heading),
       )
     : [];
   if (unknown.length > 0) {

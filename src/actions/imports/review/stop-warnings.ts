@@ -3,17 +3,9 @@ import { option } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
-import { quoted } from '../../../files/table-refusals.ts';
+import { quotedFirst } from '../../../files/table-refusals.ts';
 
-const NAMED_MAX = 8;
-
-function named(stationNos: readonly string[]): Text {
-  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
-  const { length } = stationNos;
-  return length > NAMED_MAX
-    ? { en: `${en} and more (${length} stations)`, zh: `${zh}等 ${length} 个` }
-    : { en, zh };
-}
+const named = (stationNos: readonly string[]): Text => quotedFirst(stationNos, maskCardNumbers);
 
 export function warningOfStops(stationNos: readonly string[]): Text {
   const { en, zh } = named(stationNos);

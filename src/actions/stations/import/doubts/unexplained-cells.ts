@@ -13,7 +13,7 @@ import { maskCardNumbers } from '../../../../domain/masked.ts';
 import { NO_CARD, placeOf } from '../../../../domain/stations/roof.ts';
 import type { Language } from '../../../../domain/text.ts';
 import type { FileTable, TableRow } from '../../../../files/table.ts';
-import { quoted, shortened } from '../../../../files/table-refusals.ts';
+import { quotedFirst, shortened } from '../../../../files/table-refusals.ts';
 import { readCurrentMonth } from '../../../../store/clock.ts';
 import type { Store } from '../../../../store/store.ts';
 import type { CheckContext } from '../../../imports/import-kind.ts';
@@ -26,8 +26,6 @@ import type { RoofDoubt } from '../ledger/read-roofs.ts';
 import { groupTexts, type TextDoubt } from './text-items.ts';
 import type { RowTexts } from './unexplained-items.ts';
 import { findingTexts } from './unexplained-items.ts';
-
-const NAMED_MAX = 8;
 
 const OPTIONS = [
   option('take', 'No, or the row already has the change: import', '不影响，或本行已相应修改：照常导入'),
@@ -134,14 +132,12 @@ function questionOf(items: readonly QuestionItem[], answers: Answers, hasCards: 
   const namesIn = (language: Language) => [
     ...new Set((open.length > 0 ? open : items).map((item) => nameOf(item, language))),
   ];
-  const { en } = quoted(namesIn('en').slice(0, NAMED_MAX));
-  const { zh } = quoted(namesIn('zh').slice(0, NAMED_MAX));
-  const hasMore = namesIn('en').length > NAMED_MAX;
+  const [{ en }, { zh }] = [quotedFirst(namesIn('en')), quotedFirst(namesIn('zh'))];
   return {
     code: UNEXPLAINED_CODE,
     text: {
-      en: `Rooftally does not understand ${en}${hasMore ? ' and more' : ''}. If a column has a price, a date of the lease or a cardholder, assign it. Otherwise: does it change the rent, or who is paid? The answers are remembered.`,
-      zh: `系统无法理解${zh}${hasMore ? '等' : ''}的内容。如果某一列是单价、租约日期或持卡人，请指定该列的含义。否则请问：它影响租金或收款人吗？以后导入时会沿用这些回答。`,
+      en: `Rooftally does not understand ${en}. If a column has a price, a date of the lease or a cardholder, assign it. Otherwise: does it change the rent, or who is paid? The answers are remembered.`,
+      zh: `系统无法理解${zh}的内容。如果某一列是单价、租约日期或持卡人，请指定该列的含义。否则请问：它影响租金或收款人吗？以后导入时会沿用这些回答。`,
     },
     options: hasCards ? [...OPTIONS, WITHOUT_CARD] : OPTIONS,
     headings: [...new Set(items.map(({ heading }) => heading))].filter((heading) => heading !== TITLE),
@@ -161,16 +157,15 @@ function doubtOf(question: Question, item: QuestionItem): RoofDoubt {
 }
 
 function askAboutBilled(stationNos: readonly string[]): Question {
-  const { en, zh } = quoted(stationNos.slice(0, NAMED_MAX).map(maskCardNumbers));
-  const hasMore = stationNos.length > NAMED_MAX;
+  const { en, zh } = quotedFirst(stationNos, maskCardNumbers);
   return {
     code: 'STILL_BILLED',
     text: {
       en:
-        `The rent of ${en}${hasMore ? ' and more' : ''} continues to accrue, ` +
+        `The rent of ${en} continues to accrue, ` +
         'although the rows are left out. To stop it, add the last day under ' +
         '“Ended on”, or end the lease on the household’s page.',
-      zh: `电站${zh}${hasMore ? '等' : ''}的行虽不导入，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。`,
+      zh: `电站${zh}的行虽不导入，其租金仍会照常生成。如需停止，请在“解约日期”列填写计租的最后一天，或在农户页面办理解约。`,
     },
     options: [option('skip', 'Leave the rows out, and let the rent go on', '不导入这些行，租金照常生成')],
   };
