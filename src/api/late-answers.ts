@@ -13,14 +13,16 @@ import { problemHead, toProblem } from '../http/problem.ts';
 import { finishBeforeClose } from '../http/server.ts';
 import { traceIdOf } from '../http/trace.ts';
 import { getOperator } from './access/authenticate.ts';
+import type { Operator } from './access/signed-in.ts';
 
 const WAIT_MS = 600;
 const RENEW_EVERY_MS = 500;
 /** If the process dies, its work counts as running for so long. */
 const KEPT_MS = { running: 15_000, ended: 60_000 };
 
-export function lateAnswerKey(prefix: string, operatorName: string, id: string): string {
-  return `${prefix}:answer:${id}:${operatorName}`;
+/** Only the sender finds the answer. Tokens with different duties may have the same name. */
+export function lateAnswerKey(prefix: string, { name, duty }: Operator, id: string): string {
+  return `${prefix}:${duty === undefined ? 'answer' : `${duty}-answer`}:${id}:${name}`;
 }
 
 /** @param share of the work that is done, from 0 to 1 */
@@ -42,7 +44,7 @@ export async function answerLate(
   if (await inTime.promise.finally(() => clearTimeout(timer))) return false;
 
   const id = randomUUID();
-  const key = lateAnswerKey(leases.prefix, getOperator(request).name, id);
+  const key = lateAnswerKey(leases.prefix, getOperator(request), id);
   const running = (): LateAnswer => ({ id, progress: response.locals.progress ?? null, ended: null });
   const keep = (answer: LateAnswer) =>
     leases.redis.set(key, JSON.stringify(answer), 'PX', KEPT_MS[answer.ended ? 'ended' : 'running']).then(

@@ -28,6 +28,7 @@ import type { BackupReporter, GeneratedKey } from '../domain/backups/backup-stat
 import type { DemoOffers } from '../domain/overview/demo.ts';
 import type { Language } from '../domain/text.ts';
 import type { CompanyLogin } from '../domain/users/company-login.ts';
+import type { Duty } from '../domain/users/duty.ts';
 import type { UserRole } from '../domain/users/user-role.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { LeaseOptions } from '../engine/leases/lease.ts';
@@ -83,6 +84,8 @@ interface Described<Address extends string, Needed extends Service> {
   /** OpenAPI's `operationId`. The console's generated client has a function of this name. */
   readonly id: string;
   readonly summary: string;
+  /** The limited tokens that may call the route, whatever its role. Default: none (USR-24). */
+  readonly duties?: readonly Duty[];
   /** The route exists only in a process that has this service. */
   readonly needs?: Needed;
   /** It reads or writes a whole month, so a client may get its answer later (`late-answers.ts`). */

@@ -15,6 +15,7 @@ import { canBeEmergencyAdmin } from '../actions/users/identities.ts';
 import { AdminToken } from '../api/access/admin-token.ts';
 import { authenticateOperator } from '../api/access/authenticate.ts';
 import { type ConsoleSecret, loadConsoleSecret, sessionKeysOf } from '../api/access/console-secret.ts';
+import { requireRole } from '../api/access/require-role.ts';
 import type { Services } from '../api/route.ts';
 import type { BackupReporter } from '../domain/backups/backup-status.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -75,7 +76,11 @@ export async function createApiApp(config: Config, dependencies: ApiDependencies
     onResult: monitoring.countPush,
     mounts: [
       // Partners reach this port, and the metrics have the figures of all partners (MON-10).
-      ...dependencies.metricsMounts.flatMap((mount) => [{ ...mount, handler: authenticate }, mount]),
+      ...dependencies.metricsMounts.flatMap((mount) => [
+        { ...mount, handler: authenticate },
+        { ...mount, handler: requireRole(['viewer']) },
+        mount,
+      ]),
       mountOperatorsApi(config, dependencies, consoleSecret, wrongTokens),
       { path: CONSOLE_PATH, handler: consoleRouter({ sessionKeys }) },
     ],

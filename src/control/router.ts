@@ -1,7 +1,7 @@
 /**
  * The operators' API, the sign-in and Bull Board (a page that shows the queues), mounted at `/admin`. A request to the
- * API passes, in this order: authentication, the check of the role, the parsing of the body, the check for a reason,
- * and then its own route.
+ * API passes, in this order: authentication, the check of the role or duty, the parsing of the body, the check for a
+ * reason, and then its own route.
  */
 
 import { type RequestHandler, Router } from 'express';
@@ -88,7 +88,7 @@ export function apiRouter(routes: readonly Route[], context: Context): Router {
     const { method, routerPath } = parseAddress(route.address);
     router[method](
       routerPath,
-      requireRole(...rolesOf(route)),
+      requireRole(rolesOf(route), route.duties),
       ...(route.takesFile === true ? [] : [parseBodies()]),
       ...(route.needsReason === true ? [requireReason] : []),
       route.serve(context),

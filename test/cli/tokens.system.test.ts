@@ -45,10 +45,26 @@ describe('rooftally tokens', () => {
     ]);
   });
 
+  it('USR-24 a token is limited to a duty, which the lists and the audit log show', async () => {
+    const [token] = await tokens('create funds --duty treasury');
+    expect(await (await me(token!)).json()).to.deep.include({
+      name: 'token:funds',
+      roles: [],
+      duty: 'treasury',
+    });
+    expect((await tokens('list'))[1]).to.match(/token:funds +treasury/);
+    expect(JSON.parse((await tokens('list --json')).join('')).items[0]).to.include({ duty: 'treasury' });
+    const { items } = await askControlOrThrow(system.url, 'GET', '/program-tokens');
+    expect(items[0]).to.include({ duty: 'treasury' });
+    expect((await listAudit(system.store)).at(-1)!.after).to.deep.equal({ duty: 'treasury' });
+  });
+
   it('USR-22 a name that could pass for a person’s token, an unknown role and an unknown number are refused', async () => {
     for (const [args, cause] of [
       ['create li/billing', 'must have 1 to 20 letters'],
       ['create erp --roles boss', 'The roles are'],
+      ['create erp --duty clerk', 'platform, approval, treasury'],
+      ['create erp --duty platform --roles admin', 'cannot be used with'],
       ['revoke approver', 'tokens list'],
       ['revoke 999', 'There is no API token 999'],
     ])

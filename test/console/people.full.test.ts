@@ -168,6 +168,25 @@ describe('console: people', () => {
     await context.close();
   });
 
+  it('USR-24 an admin limits a token to a duty instead of roles, and the list shows the duty', async () => {
+    const { page, context, browserErrors, open } = await world.visit({ locale: 'zh-CN' });
+    await open('/users');
+    await page.getByRole('button', { name: '新建令牌' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('程序名称').fill('司库');
+    await dialog.getByLabel(/^\s*财务/).check();
+    await dialog.getByLabel(/^\s*资金系统/).check();
+    await dialog.getByLabel(/^\s*财务/).waitFor({ state: 'detached' });
+    await settle(page);
+    await dialog.getByRole('button', { name: '新建令牌' }).click();
+    await page.getByRole('button', { name: '我已保存' }).click();
+    await page.getByRole('row', { name: /司库 职责：资金系统/ }).waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+    expect(browserErrors).to.deep.equal([]);
+    await context.close();
+  });
+
   it('USR-17 a double click saves a note once, and the next note can be saved', async () => {
     const { page, context, open } = await world.visit({ locale: 'zh-CN' });
     await open(`/missing?partnerOrgId=${PARTNER}`);

@@ -294,7 +294,9 @@ describe('the company login', function () {
     };
     await page.context().clearCookies({ name: /^rooftally/ });
     await begin(page);
-    await page.getByText(JSON.stringify({ name: 'clerk', roles: ['viewer', 'clerk'], userId })).waitFor();
+    await page
+      .getByText(JSON.stringify({ name: 'clerk', roles: ['viewer', 'clerk'], duty: null, userId }))
+      .waitFor();
 
     await page.context().clearCookies({ name: /^rooftally/ });
     const ofOtherIssuer = await addWaiting('s-2', 'https://former.example/');

@@ -2,9 +2,11 @@
 import { expect } from 'chai';
 import { changeUser } from '../../src/actions/users/user-accounts.ts';
 import { loadConsoleSecret } from '../../src/api/access/console-secret.ts';
+import { PROGRAM_TOKEN_PREFIX } from '../../src/domain/users/program-token.ts';
 import type { UserRole } from '../../src/domain/users/user-role.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
 import { ProgramToken } from '../../src/store/entities/user.ts';
-import { alias, sql } from '../../src/store/statement.ts';
+import { alias, insertInto, sql } from '../../src/store/statement.ts';
 import {
   ADMIN_TOKEN,
   type ControlPlane,
@@ -52,6 +54,32 @@ describe('control: program tokens', () => {
     expect(created).to.include({ actor: 'Lin', action: 'PROGRAM_TOKEN_CREATE', target: 'Lin/billing' });
     expect(paused).to.include({ actor: 'Lin/billing' });
     expect((await showMe(`${token}x`)).status).to.equal(401);
+  });
+
+  const createWith = async (rights: object) =>
+    (await plane.ask('POST', '/program-tokens', { name: 'erp', ...rights }, asLin)).body;
+
+  it('USR-24 a token has either roles or one duty', async () => {
+    const { token } = await createWith({ duty: 'platform' });
+    expect((await showMe(token)).body).to.deep.include({ name: 'Lin/erp', roles: [], duty: 'platform' });
+    expect((await showMe((await create(['clerk'])).token)).body.duty).to.equal(null);
+    for (const rights of [{}, { duty: 'platform', roles: ['clerk'] }, { duty: ['platform', 'approval'] }])
+      expect((await createWith(rights)).code, JSON.stringify(rights)).to.equal('MALFORMED_BODY');
+  });
+
+  it('USR-26 a limited token is not made while an older release may run, and 0.7.0 would not accept it', async () => {
+    const allowed = alias(AllowedRelease);
+    await testStore.store.change(insertInto(AllowedRelease, { name: '0.6.9' }));
+    try {
+      expect((await createWith({ duty: 'treasury' })).code).to.equal('OLDER_RELEASE_RUNS');
+      expect((await createWith({ roles: ['clerk'] })).state).to.equal('VALID');
+    } finally {
+      await testStore.store.change(sql`DELETE FROM ${allowed} WHERE ${allowed.name} = '0.6.9'`);
+    }
+    // That release looks a token up only if it has the usual prefix.
+    const { token } = await createWith({ duty: 'treasury' });
+    expect(token.startsWith(PROGRAM_TOKEN_PREFIX)).to.equal(false);
+    expect((await showMe(token.replace(/^rooftally_[a-z]+_/, PROGRAM_TOKEN_PREFIX))).status).to.equal(401);
   });
 
   it('USR-19 a token is shown once, and is stored nowhere', async () => {

@@ -81,7 +81,7 @@ describe('control: users', () => {
     expect([answer.status, answer.headers.get('location')]).to.deep.equal([303, '/console/bills']);
     for (const at of [plane, other]) {
       const { body } = await me(cookieOf(answer), at);
-      expect(body).to.deep.equal({ name: 'Li Wei', roles: ['viewer', 'clerk'], userId });
+      expect(body).to.deep.equal({ name: 'Li Wei', roles: ['viewer', 'clerk'], duty: null, userId });
     }
     expect((await listAudit(testStore.store)).at(-1)).to.include({ actor: 'Li Wei', action: 'SIGN_IN' });
   });
@@ -183,6 +183,7 @@ describe('control: users', () => {
     expect((await me({ authorization: `Bearer ${ADMIN_TOKEN}` })).body).to.deep.equal({
       name: 'admin-token',
       roles: USER_ROLES,
+      duty: null,
       userId: null,
     });
   });

@@ -1,7 +1,8 @@
 /** The tokens for programs. Admins create and revoke them; a new token is shown once. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Flex, Typography } from 'antd';
+import { Flex, Radio, Typography } from 'antd';
 import { useState } from 'react';
+import { DUTIES, type Duty } from '../../../src/domain/users/duty.ts';
 import { PROGRAM_NAME_LENGTH_MAX } from '../../../src/domain/users/program-token.ts';
 import {
   createProgramToken,
@@ -47,8 +48,11 @@ export function ProgramTokens() {
         columns={[
           { title: words.name, dataIndex: 'name' },
           {
-            title: people.roles,
-            render: (_, { roles }) => roles.map((role) => people.roleNames[role]).join(', '),
+            title: words.rights,
+            render: (_, { roles, duty }) =>
+              duty !== null
+                ? words.limitedTo(words.dutyNames[duty])
+                : roles.map((role) => people.roleNames[role]).join(', '),
           },
           {
             title: people.state,
@@ -79,6 +83,7 @@ function CreateToken() {
   const { tokens: words } = useTexts().people;
   const [name, setName] = useState('');
   const [roles, setRoles] = useState<UserRole[]>([]);
+  const [duty, setDuty] = useState<Duty | null>(null);
   const [token, setToken] = useState<string | null>(null);
   return (
     <>
@@ -90,9 +95,11 @@ function CreateToken() {
         onOpen={() => {
           setName('');
           setRoles([]);
+          setDuty(null);
         }}
         run={async () => {
-          const { data } = await createProgramToken({ body: { name, roles }, throwOnError: true });
+          const body = duty === null ? { name, roles } : { name, duty };
+          const { data } = await createProgramToken({ body, throwOnError: true });
           setToken(data.token);
         }}
         about={
@@ -106,12 +113,34 @@ function CreateToken() {
               value={name}
               onChange={setName}
             />
-            <RolesField value={roles} onChange={setRoles} />
+            <DutyField value={duty} onChange={setDuty} />
+            {duty === null ? <RolesField value={roles} onChange={setRoles} /> : null}
           </Flex>
         }
       />
       {token === null ? null : <NewToken token={token} close={() => setToken(null)} />}
     </>
+  );
+}
+
+function DutyField({ value, onChange }: { value: Duty | null; onChange: (duty: Duty | null) => void }) {
+  const { tokens: words } = useTexts().people;
+  return (
+    <fieldset className="choices">
+      <legend>{words.duty}</legend>
+      <Radio.Group value={value ?? ''} onChange={({ target }) => onChange(target.value || null)}>
+        <Flex vertical gap={4}>
+          {DUTIES.map((duty) => (
+            <Radio key={duty} value={duty}>
+              {words.dutyNames[duty]} <span className="soft">{words.dutyHints[duty]}</span>
+            </Radio>
+          ))}
+          <Radio value="">
+            {words.unlimited} <span className="soft">{words.unlimitedHint}</span>
+          </Radio>
+        </Flex>
+      </Radio.Group>
+    </fieldset>
   );
 }
 

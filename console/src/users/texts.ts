@@ -1,6 +1,8 @@
 /** Texts for users, roles, and a user’s own account. */
 import type { Language, Text } from '../../../src/domain/text.ts';
 import {
+  DUTY_SUMMARIES,
+  DUTY_WORDS,
   IDENTITY_STATE_WORDS,
   PROGRAM_TOKEN_STATE_WORDS,
   SIGN_IN_METHOD_WORDS,
@@ -165,11 +167,18 @@ export const people = (t: Say, language: Language) => ({
   tokens: {
     title: t('API tokens', '程序令牌'),
     about: t(
-      'An API client, such as the billing system, uses the API with a token that has only the roles it needs.',
-      '计费系统等程序凭令牌调用接口，每个令牌只具有所需的角色。',
+      'An API client, such as the billing system, uses the API with a token that has only the duty or the roles that it needs.',
+      '计费系统等程序凭令牌调用接口，每个令牌只具有所需的职责或角色。',
     ),
     empty: t('There are no API tokens yet.', '还没有程序令牌。'),
     name: t('API client', '程序名称'),
+    rights: t('Duty or roles', '职责或角色'),
+    duty: t('Duty', '职责'),
+    dutyNames: wordsIn(language, DUTY_WORDS),
+    dutyHints: wordsIn(language, DUTY_SUMMARIES),
+    limitedTo: (duty: string) => t(`Duty: ${duty}`, `职责：${duty}`),
+    unlimited: t('No duty', '不限职责'),
+    unlimitedHint: t('The token can do everything that its roles allow.', '令牌可执行所选角色的全部操作。'),
     createdBy: t('Created by', '创建人'),
     byCommand: t('the command line (no person)', '命令行（不属于任何人）'),
     states: wordsIn(language, PROGRAM_TOKEN_STATE_WORDS),

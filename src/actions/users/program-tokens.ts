@@ -1,12 +1,14 @@
 /** Creates and revokes tokens for programs. Only a token's digest is stored (USR-19). */
 import { randomBytes } from 'node:crypto';
 import { sha256Hex } from '../../domain/sha256.ts';
-import { PROGRAM_TOKEN_PREFIX } from '../../domain/users/program-token.ts';
+import type { Duty } from '../../domain/users/duty.ts';
+import { LIMITED_TOKEN_PREFIX, PROGRAM_TOKEN_PREFIX } from '../../domain/users/program-token.ts';
 import { actorOfToken } from '../../domain/users/user-name.ts';
 import { completeRoles, type UserRole } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
+import { findOlderReleaseRefusal } from '../../store/installation/releases.ts';
 import type { Store } from '../../store/store.ts';
 import {
   findProgramToken,
@@ -14,25 +16,33 @@ import {
   type ProgramTokenRow,
   revokeIfLive,
 } from '../../store/users/program-tokens.ts';
+import { RELEASE } from '../../telemetry/release.ts';
 import type { AuditInfo } from './user-accounts.ts';
 
 const TOKEN_BYTES = 32;
 
-/** Names may repeat, so that a program keeps its name and its orders when its token is replaced. */
+/** A token has either roles or one duty. */
+export type TokenRights = { readonly roles: readonly UserRole[] } | { readonly duty: Duty };
+
+/**
+ * Names may repeat, so that a program keeps its name and its orders when its token is replaced.
+ * @throws RefusedError `OLDER_RELEASE_RUNS` for a limited token
+ */
 export function createProgramToken(
   store: Store,
-  {
-    name,
-    roles,
-    userId,
-  }: { readonly name: string; readonly roles: readonly UserRole[]; readonly userId: string | null },
+  { name, userId, ...wanted }: TokenRights & { readonly name: string; readonly userId: string | null },
   audit: AuditInfo,
 ): Promise<{ readonly created: ProgramTokenRow; readonly token: string }> {
-  const token = PROGRAM_TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString('base64url');
+  const { roles, duty } =
+    'duty' in wanted ? { roles: [], duty: wanted.duty } : { roles: completeRoles(wanted.roles), duty: null };
+  const prefix = duty === null ? PROGRAM_TOKEN_PREFIX : LIMITED_TOKEN_PREFIX;
+  const token = prefix + randomBytes(TOKEN_BYTES).toString('base64url');
   return store.transaction('create program token', async (tx) => {
-    const row = { name, userId, roles: completeRoles(roles), tokenDigest: sha256Hex(token) };
+    const refusal = duty === null ? null : await findOlderReleaseRefusal(tx, RELEASE);
+    if (refusal !== null) throw refusal;
+    const row = { name, userId, roles, duty, tokenDigest: sha256Hex(token) };
     const created = await getToken(tx, await insertProgramToken(tx, row));
-    const states = { before: null, after: { roles: created.roles } };
+    const states = { before: null, after: duty === null ? { roles } : { duty } };
     await recordOperation(tx, {
       ...audit,
       ...states,

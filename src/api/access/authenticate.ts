@@ -1,13 +1,18 @@
 /**
  * Finds out who sends a request to the operators' API. Programs send a bearer token: the admin token, which has all
- * roles, or a program token, which has chosen roles. People sign in to the console and may do what their roles allow. If
- * no admin token is configured, only program tokens are accepted: a forgotten setting must not leave the API open.
+ * roles, or a program token, which has chosen roles or one duty. People sign in to the console and may do what their
+ * roles allow. If no admin token is configured, only program tokens are accepted: a forgotten setting must not leave the
+ * API open.
  *
  * "Operator" means any authenticated sender here, not only a user with the role `operator`.
  */
 import type { Request, RequestHandler } from 'express';
 import { sha256Hex } from '../../domain/sha256.ts';
-import { PROGRAM_TOKEN_PREFIX, stateOfToken } from '../../domain/users/program-token.ts';
+import {
+  LIMITED_TOKEN_PREFIX,
+  PROGRAM_TOKEN_PREFIX,
+  stateOfToken,
+} from '../../domain/users/program-token.ts';
 import { ADMIN_TOKEN_NAME, actorOfToken } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -75,13 +80,14 @@ async function authenticateByToken(
   if (authorization === undefined) return null;
   const given = BEARER_TOKEN.exec(authorization)?.[1];
   if (given !== undefined && token?.matches(given)) return PROGRAM;
-  if (given?.startsWith(PROGRAM_TOKEN_PREFIX)) {
+  if (given?.startsWith(PROGRAM_TOKEN_PREFIX) || given?.startsWith(LIMITED_TOKEN_PREFIX)) {
     // It is read for each request, so that a revocation takes effect at once in every process.
     const found = await findProgramTokenByDigest(db, sha256Hex(given));
     if (found === null || stateOfToken(found) !== 'VALID')
       throw wrongTokens.refuse(request, invalidProgramToken());
-    const { roles, userId } = found;
-    return { name: actorOfToken(found), roles, userId, isAdminToken: false, isProgramToken: true };
+    const { roles, duty, userId } = found;
+    const name = actorOfToken(found);
+    return { name, roles, ...(duty && { duty }), userId, isAdminToken: false, isProgramToken: true };
   }
   if (token === null) throw noTokenConfigured();
   throw wrongTokens.refuse(

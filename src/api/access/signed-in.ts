@@ -8,6 +8,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { Request } from 'express';
+import type { Duty } from '../../domain/users/duty.ts';
 import { TOKEN_NAME_PREFIX } from '../../domain/users/user-name.ts';
 import { USER_ROLES, type UserRole } from '../../domain/users/user-role.ts';
 import type { Db } from '../../store/db.ts';
@@ -29,6 +30,8 @@ export interface Operator {
   readonly isAdminToken: boolean;
   /** True for a program that sends a token with a name (USR-19). */
   readonly isProgramToken?: true;
+  /** Only a limited token has a duty. It has no roles, so every check that ignores duties refuses it (USR-24). */
+  readonly duty?: Duty;
 }
 
 export async function findSignedIn(db: Db, keys: SessionKeys, request: Request): Promise<Operator | null> {

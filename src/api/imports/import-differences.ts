@@ -1,7 +1,6 @@
 /** The differences between an upload and the books, and the rows that still wait for an answer (IMP-29, IMP-33). */
 
 import { z } from 'zod';
-import { KINDS } from '../../actions/imports/kinds.ts';
 import { continueImport } from '../../actions/imports/review/continue-import.ts';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import { isOfVerdict } from '../../domain/imports/open-questions.ts';
@@ -17,6 +16,7 @@ import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
 import { command, list, show } from '../route.ts';
 import { notFound as noSuchStation } from '../stations/stations.ts';
+import { checkImporter, checkReader } from './import-duties.ts';
 import { optionView, questionOption } from './import-questions.ts';
 import { ROW_NO_COLUMN } from './import-rows.ts';
 import { fileImport, getImport, importView } from './import-view.ts';
@@ -81,8 +81,10 @@ const listAll = list('GET /imports/{id}/differences', {
       column('finding', 'Details', '说明'),
     ],
   },
-  async read({ store }, given, { cursor, limit }, { path, language }) {
-    const { id: importId, layout, choices } = await getImport(store, path.id);
+  async read({ store }, given, { cursor, limit }, call) {
+    const { path, language } = call;
+    const { id: importId, kind, layout, choices } = await getImport(store, path.id);
+    checkReader(call, kind);
     const page = { afterLineNo: readRowCursor(cursor), limit: limit + 1 };
     const found = await listDifferences(store, importId, given, page);
     const swappedWith = await findSwappedOwners(store, importId, found);
@@ -127,7 +129,7 @@ const continueOne = command('POST /imports/{id}/continue', {
   answer: fileImport,
   async run({ store }, _body, call) {
     const stored = await getImport(store, call.path.id);
-    checkRole(call.request, KINDS[stored.kind].role);
+    checkImporter(call, stored);
     // The uploader of a file may assign its private columns, and so read them (SEC-3).
     if (stored.createdBy !== call.operator.name) checkRole(call.request, 'clerk');
     return importView(

@@ -16,6 +16,7 @@ import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
 import { list } from '../route.ts';
 import type { PageQuery } from '../serve-list.ts';
+import { checkReader } from './import-duties.ts';
 import { getImport } from './import-view.ts';
 
 export const ROW_NO_COLUMN = column('rowNo', 'Row', '行号');
@@ -87,9 +88,10 @@ const listRows = list('GET /imports/{id}/rows', {
     columns: [ROW_NO_COLUMN, 'partnerStationNo', 'amount', column('outcome', 'Result', '结果'), 'message'],
     words: { outcome: ROW_OUTCOME_WORDS },
   },
-  async read({ store }, given, page, { path, language }) {
-    const stored = await getImport(store, path.id);
-    const { items, nextCursor } = await readRows(store, stored, given, page, language);
+  async read({ store }, given, page, call) {
+    const stored = await getImport(store, call.path.id);
+    checkReader(call, stored.kind);
+    const { items, nextCursor } = await readRows(store, stored, given, page, call.language);
     return {
       items: items.map(({ cells, written: _w, receiptNo: _r, ...row }) => ({ ...row, values: cells ?? {} })),
       nextCursor,

@@ -23,6 +23,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { type Call, command, list, show, upload } from '../route.ts';
+import { checkImporter, checkReader } from './import-duties.ts';
 import { givenAnswers } from './import-questions.ts';
 import {
   accountName,
@@ -39,13 +40,11 @@ export const BY_KIND = { role: 'clerk', orRoles: ['operator'] } as const;
 export const BEFORE_START = { role: 'clerk', orRoles: ['operator', 'cashier'] } as const;
 
 /** A person who only uploads this kind works on their own files alone. @throws RefusedError */
-function checkPreparer(
-  { request, operator }: Call,
-  { kind, createdBy }: Pick<ShownImport, 'kind' | 'createdBy'>,
-): void {
+function checkPreparer(call: Call, { kind, createdBy }: Pick<ShownImport, 'kind' | 'createdBy'>): void {
+  const { operator } = call;
   const { role, uploadRole = role } = KINDS[kind];
   const isUploader = createdBy === operator.name && operator.roles.includes(uploadRole);
-  checkRole(request, isUploader ? uploadRole : role);
+  checkImporter(call, { kind, createdBy }, isUploader ? uploadRole : role);
 }
 
 const uploadImport = upload('POST /imports', {
@@ -79,7 +78,7 @@ const uploadImport = upload('POST /imports', {
       content: fileOf(request),
     });
     const statements = { ...(account !== null && { account }), ...(answers && { answers: LIKELY_ANSWERS }) };
-    const isHandedOver = !operator.roles.includes(kind.role);
+    const isHandedOver = operator.duty === undefined && !operator.roles.includes(kind.role);
     await requestCheck(store, importId, { statements, isHandedOver });
     const stored = await getImport(store, importId);
     if (isHandedOver) await declineCopies(store, stored);
@@ -221,15 +220,13 @@ const start = command('POST /imports/{id}/start', {
   answer: fileImport,
   async run({ store }, { reason, checkNo }, call) {
     const { path, request, operator, language } = call;
-    const { id, kind, rows, consequences, undoesImportId } = importView(
-      store,
-      await getImport(store, path.id),
-      call,
-    );
-    const { role, needsReason, needsReasonToChange } = KINDS[kind];
-    checkRole(request, role);
+    const stored = await getImport(store, path.id);
+    checkImporter(call, stored);
+    const { id, kind, rows, consequences, undoesImportId } = importView(store, stored, call);
+    const { needsReason, needsReasonToChange } = KINDS[kind];
     // Plans write our bills, also if they stand in a file of stations.
-    if ((await getImport(store, undoesImportId ?? id)).layout?.billFromMonth) checkRole(request, 'clerk');
+    if ((await getImport(store, undoesImportId ?? id)).layout?.billFromMonth)
+      checkRole(request, 'clerk', ['platform']);
     if (needsReason || consequences.length > 0 || (needsReasonToChange && rows.CHANGED > 0))
       checkReason(request, reason);
     await startImport(store, { importId: id, importer: operator, reason: reason ?? null, checkNo, language });
@@ -258,7 +255,7 @@ const listAll = list('GET /imports', {
   id: 'listImports',
   summary: 'List imports, newest first',
   filters: {
-    kind: filter.oneOf(IMPORT_KINDS, 'Only imports of this kind.'),
+    kind: filter.oneOf(IMPORT_KINDS, 'Only imports of this kind. Required with a limited token.'),
     partnerOrgId: filter.partnerOrgId,
     paymentOrderId: filter.id('Only results for this payment order.'),
   },
@@ -280,6 +277,8 @@ const listAll = list('GET /imports', {
     words: { kind: IMPORT_KIND_WORDS, state: IMPORT_STATE_WORDS },
   },
   async read({ store }, given, { cursor, limit }, call) {
+    if (given.kind !== null) checkReader(call, given.kind);
+    else if (call.operator.duty !== undefined) throw malformed('kind', asOneOf(IMPORT_KINDS));
     const { items, nextCursor } = await listImports(store, given, { beforeId: readIdCursor(cursor), limit });
     return { items: items.map((one) => importView(store, one, call)), nextCursor };
   },
@@ -289,7 +288,11 @@ const showOne = show('GET /imports/{id}', {
   id: 'showImport',
   summary: 'Show what an import has read, its totals and its progress',
   answer: fileImport,
-  read: async ({ store }, call) => importView(store, await getImport(store, call.path.id), call),
+  async read({ store }, call) {
+    const stored = await getImport(store, call.path.id);
+    checkReader(call, stored.kind);
+    return importView(store, stored, call);
+  },
 });
 
 export const IMPORT_ROUTES = [uploadImport, listAll, showOne, checkImport, start, decline] as const;

@@ -22,7 +22,7 @@ export const showLateAnswer = show('GET /late-answers/{id}', {
     }),
   ),
   async read({ leases: { redis, prefix } }, { path, operator }) {
-    const kept = await redis.get(lateAnswerKey(prefix, operator.name, path.id)).catch((cause: unknown) => {
+    const kept = await redis.get(lateAnswerKey(prefix, operator, path.id)).catch((cause: unknown) => {
       throw unavailable('REDIS_AWAY', NO_ANSWER, cause);
     });
     if (kept === null) throw new RefusedError('not-found', 'NO_SUCH_ANSWER', NO_ANSWER);

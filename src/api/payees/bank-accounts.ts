@@ -262,6 +262,11 @@ const approveMany = command('POST /bank-account-approvals', {
 /** An operator enters payees with a file of stations, and can withdraw them. */
 export const TO_REJECT = { role: 'clerk', orRoles: ['operator'], needsReason: true } as const;
 
+/** The others, such as the platform, can only withdraw their own entries. */
+export function rejectsForOthers({ operator }: Pick<Call, 'operator'>): boolean {
+  return operator.roles.includes('clerk') || operator.duty === 'approval';
+}
+
 const reject = command('POST /bank-accounts/{id}/reject', {
   ...ON_VERSION,
   ...TO_REJECT,
@@ -269,7 +274,7 @@ const reject = command('POST /bank-accounts/{id}/reject', {
   summary: 'Reject a bank account version that is awaiting approval, or withdraw your own',
   body: reasonBody,
   async run({ store }, { reason }, call) {
-    const isClerk = call.operator.roles.includes('clerk');
+    const isClerk = rejectsForOthers(call);
     await rejectAccount(store, call.path.id, { ...authorOf(call, reason), isClerk });
     return getAccount(store, call.path.id);
   },

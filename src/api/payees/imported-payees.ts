@@ -11,7 +11,7 @@ import { getImport } from '../imports/import-view.ts';
 import { authorOf, reasonBody } from '../reason-body.ts';
 import { type Answer, command, show } from '../route.ts';
 import { accountWarning } from './account-view.ts';
-import { includedWarnings, TO_REJECT } from './bank-accounts.ts';
+import { includedWarnings, rejectsForOthers, TO_REJECT } from './bank-accounts.ts';
 
 const showPayees = show('GET /imports/{id}/payees', {
   id: 'showImportedPayees',
@@ -108,7 +108,7 @@ const reject = command('POST /imports/{id}/payees/reject', {
   answer: progress,
   async run({ store }, { reason, shown }, call) {
     const { id } = await getImport(store, call.path.id);
-    const author = { ...authorOf(call, reason), isClerk: call.operator.roles.includes('clerk') };
+    const author = { ...authorOf(call, reason), isClerk: rejectsForOthers(call) };
     await startDecision(store, id, { ...author, shown, decision: 'REJECT', acceptedWarnings: [] });
     return readProgress(store, id);
   },

@@ -1,6 +1,7 @@
-/** Tokens with which programs use the operators' API, each with a name and roles (USR-19). */
+/** Tokens with which programs use the operators' API, each with a name, and roles or a duty (USR-19, USR-24). */
 import { z } from 'zod';
 import { createProgramToken, noSuchToken, revokeProgramToken } from '../../actions/users/program-tokens.ts';
+import { DUTIES } from '../../domain/users/duty.ts';
 import {
   PROGRAM_NAME_RULE,
   PROGRAM_TOKEN_STATES,
@@ -9,7 +10,7 @@ import {
 } from '../../domain/users/program-token.ts';
 import { actorOfToken } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
-import { PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
+import { DUTY_WORDS, PROGRAM_TOKEN_STATE_WORDS } from '../../domain/users/user-words.ts';
 import { RefusedError } from '../../errors/errors.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { listProgramTokens, type ProgramTokenRow } from '../../store/users/program-tokens.ts';
@@ -19,13 +20,14 @@ import { pageOf, readIdCursor } from '../list-parameters.ts';
 import { authorOf, reasonBody, reasonForAudit } from '../reason-body.ts';
 import { command, list } from '../route.ts';
 import { message } from '../schema-texts.ts';
-import { userRole } from './users.ts';
+import { tokenDuty, userRole } from './users.ts';
 
 const tokenFields = {
   id,
   name: text,
   actor: text.meta({ description: 'The name under which the token’s changes are recorded.' }),
   roles: z.array(userRole),
+  duty: tokenDuty,
   createdBy: text.nullable().meta({
     description:
       'In maker-checker rules, the token counts as this user. Null: it was created with `rooftally tokens`, and belongs to no person.',
@@ -54,8 +56,9 @@ const listAll = list('GET /program-tokens', {
       column('createdBy', 'Created by', '创建人'),
       'createTime',
       column('revokedTime', 'Revoked', '吊销时间'),
+      column('duty', 'Duty', '职责'),
     ],
-    words: { state: PROGRAM_TOKEN_STATE_WORDS },
+    words: { state: PROGRAM_TOKEN_STATE_WORDS, duty: DUTY_WORDS },
   },
   async read({ store }, _given, { cursor, limit }) {
     const rows = await listProgramTokens(store, { beforeId: readIdCursor(cursor), limit: limit + 1 });
@@ -68,15 +71,28 @@ const create = command('POST /program-tokens', {
   summary: 'Create an API token; only a signed-in user can do this',
   role: 'admin',
   status: 201,
-  body: z.strictObject({ name, roles: z.array(z.enum(USER_ROLES)), reason: reasonForAudit.optional() }),
+  body: z
+    .strictObject({
+      name,
+      roles: z.array(z.enum(USER_ROLES)).optional(),
+      duty: z
+        .enum(DUTIES)
+        .optional()
+        .meta({ description: 'Instead of `roles`: limits the token to this duty.' }),
+      reason: reasonForAudit.optional(),
+    })
+    .refine(
+      ({ roles, duty }) => (roles === undefined) !== (duty === undefined),
+      message({ en: 'must have either roles or duty', zh: 'roles 和 duty 必须且只能填写一个' }),
+    ),
   answer: namedSchema(
     'NewProgramToken',
     z.strictObject({ ...tokenFields, token: text.meta({ description: 'It is shown only once.' }) }),
   ),
-  async run({ store }, { name, roles, reason }, call) {
+  async run({ store }, { name, roles = [], duty, reason }, call) {
     const { userId, isProgramToken } = call.operator;
     if (userId === null || isProgramToken) throw needsPerson();
-    const wanted = { name: readProgramName(name)!, roles, userId };
+    const wanted = { name: readProgramName(name)!, userId, ...(duty === undefined ? { roles } : { duty }) };
     const { created, token } = await createProgramToken(store, wanted, authorOf(call, reason));
     return { ...tokenView(created), token };
   },
@@ -97,12 +113,13 @@ const revoke = command('POST /program-tokens/{id}/revoke', {
 export const PROGRAM_TOKEN_ROUTES = [listAll, create, revoke] as const;
 
 function tokenView(row: ProgramTokenRow) {
-  const { id, name, roles, createdBy } = row;
+  const { id, name, roles, duty, createdBy } = row;
   return {
     id,
     name,
     actor: actorOfToken(row),
     roles,
+    duty,
     createdBy,
     state: stateOfToken(row),
     createTime: isoInstant(row.createTime),

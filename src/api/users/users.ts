@@ -11,6 +11,7 @@ import {
   SIGN_IN_METHODS,
   type SignInMethod,
 } from '../../domain/users/company-login.ts';
+import { DUTIES } from '../../domain/users/duty.ts';
 import { readUserName } from '../../domain/users/user-name.ts';
 import { USER_ROLES } from '../../domain/users/user-role.ts';
 import { RefusedError } from '../../errors/errors.ts';
@@ -30,6 +31,9 @@ import { type Context, command, list, show } from '../route.ts';
 import { message } from '../schema-texts.ts';
 
 export const userRole = namedSchema('UserRole', z.enum(USER_ROLES));
+export const tokenDuty = namedSchema('Duty', z.enum(DUTIES))
+  .nullable()
+  .meta({ description: 'Only a limited token has a duty. It then has no roles.' });
 
 const user = namedSchema(
   'User',
@@ -60,7 +64,7 @@ const reason = reasonForAudit.optional();
 
 const showMe = show('GET /me', {
   id: 'showMe',
-  summary: 'Show who is signed in, with roles',
+  summary: 'Show who is signed in, with roles or duty',
   // The admin token is a configured secret that has all roles and belongs to no user.
   answer: namedSchema(
     'Me',
@@ -70,12 +74,18 @@ const showMe = show('GET /me', {
         examples: ['林会计'],
       }),
       roles: z.array(userRole),
+      duty: tokenDuty,
       userId: id
         .nullable()
         .meta({ description: 'Null: you use the admin token. For an API token, its creator.' }),
     }),
   ),
-  read: async (_context, { operator: { name, roles, userId } }) => ({ name, roles, userId }),
+  read: async (_context, { operator: { name, roles, duty = null, userId } }) => ({
+    name,
+    roles,
+    duty,
+    userId,
+  }),
 });
 
 /** The other browsers of this user are signed out; this one gets a new session. */

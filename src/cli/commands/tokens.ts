@@ -1,7 +1,8 @@
 /** `rooftally tokens`: manages API tokens. Its new tokens belong to no person (USR-22). It needs the database, but no token. */
 
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { createProgramToken, revokeProgramToken } from '../../actions/users/program-tokens.ts';
+import { DUTIES, type Duty } from '../../domain/users/duty.ts';
 import { PROGRAM_NAME_RULE, readProgramName, stateOfToken } from '../../domain/users/program-token.ts';
 import { actorOfToken } from '../../domain/users/user-name.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
@@ -33,6 +34,11 @@ export function tokensCommand(): Command {
     .addCommand(revokeCommand());
 }
 
+interface CreateOptions extends JsonOptions {
+  readonly roles: UserRole[];
+  readonly duty?: Duty;
+}
+
 function createCommand(): Command {
   return new Command('create')
     .description(
@@ -43,22 +49,36 @@ function createCommand(): Command {
     )
     .argument('<name>', say({ en: 'the name of the API client', zh: '程序的名称' }), parseName)
     .addOption(rolesOption('clerk'))
+    .addOption(dutyOption())
     .addOption(jsonOption())
-    .action(async (name: string, { roles, json }: JsonOptions & { roles: UserRole[] }, command: Command) => {
+    .action(async (name: string, { roles, duty, json }: CreateOptions, command: Command) => {
+      const rights = duty === undefined ? { roles } : { duty };
       const { created, token } = await withDatabase(command, (store) =>
-        createProgramToken(store, { name, roles, userId: null }, authorOf(command)),
+        createProgramToken(store, { name, userId: null, ...rights }, authorOf(command)),
       );
       if (json) return printJson({ ...viewOf(created), token });
       // Standard output has only the token, so that a script can capture it.
       print(token);
       const [actor, given] = [actorOfToken(created), created.roles.join(', ')];
+      const granted =
+        duty === undefined
+          ? { en: `as ${given}`, zh: `角色：${given}` }
+          : { en: `limited to the duty ${duty}`, zh: `职责：${duty}` };
       printError(
         say({
-          en: `Created token ${created.id}, ${actor}, as ${given}. It is shown only this once.`,
-          zh: `已创建令牌 ${created.id}（${actor}），角色：${given}。令牌只显示这一次。`,
+          en: `Created token ${created.id}, ${actor}, ${granted.en}. It is shown only this once.`,
+          zh: `已创建令牌 ${created.id}（${actor}），${granted.zh}。令牌只显示这一次。`,
         }),
       );
     });
+}
+
+function dutyOption(): Option {
+  const about = say({
+    en: 'limit the token to one duty, instead of roles',
+    zh: '不授予角色，将令牌限定于一项职责',
+  });
+  return new Option('--duty <duty>', about).choices(DUTIES).conflicts('roles');
 }
 
 function listCommand(): Command {
@@ -72,13 +92,15 @@ function listCommand(): Command {
         viewOf,
       );
       if (json) return printJson({ items: tokens });
-      const head = say({ en: 'number,name,roles,state,created', zh: '编号,名称,角色,状态,创建时间' }).split(
-        ',',
-      );
-      const rows = tokens.map(({ id, actor, roles, state, createTime }) => [
+      const head = say({
+        en: 'number,name,roles,duty,state,created',
+        zh: '编号,名称,角色,职责,状态,创建时间',
+      }).split(',');
+      const rows = tokens.map(({ id, actor, roles, duty, state, createTime }) => [
         id,
         actor,
         roles.join(', '),
+        duty ?? '',
         say(PROGRAM_TOKEN_STATE_WORDS[state]),
         `${createTime.slice(0, 'YYYY-MM-DDThh:mm'.length).replace('T', ' ')} UTC`,
       ]);
@@ -101,9 +123,18 @@ function revokeCommand(): Command {
 }
 
 function viewOf(token: ProgramTokenRow) {
-  const { id, name, roles, createdBy } = token;
+  const { id, name, roles, duty, createdBy } = token;
   const createTime = isoInstant(token.createTime);
-  return { id, name, actor: actorOfToken(token), roles, createdBy, state: stateOfToken(token), createTime };
+  return {
+    id,
+    name,
+    actor: actorOfToken(token),
+    roles,
+    duty,
+    createdBy,
+    state: stateOfToken(token),
+    createTime,
+  };
 }
 
 function parseName(typed: string): string {

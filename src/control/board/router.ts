@@ -11,6 +11,7 @@ import { ExpressAdapter } from '@bull-board/express';
 import type { Queue } from 'bullmq';
 import { type RequestHandler, Router } from 'express';
 import { getOperator } from '../../api/access/authenticate.ts';
+import { requireRole } from '../../api/access/require-role.ts';
 import type { SessionKeys } from '../../api/access/session.ts';
 import { findSignedIn } from '../../api/access/signed-in.ts';
 import { ROUTED_STAGES } from '../../api/refusals.ts';
@@ -67,7 +68,7 @@ export function boardRouter({ engine, wakeQueues = [], keys, authenticate }: Boa
   const operatorBoard = Router({ caseSensitive: true });
   operatorBoard.put('/api/queues/:name/retry/failed', retryFailed(queues));
   operatorBoard.use(bullBoard([...queues, ...wakes]));
-  router.use(sendToLogin(engine.store, keys), authenticate);
+  router.use(sendToLogin(engine.store, keys), authenticate, requireRole(['viewer']));
   router.get('/static/css/:file', sendStyles());
   router.use((request, response, next) => {
     response.set('Content-Security-Policy', CONTENT_SECURITY);

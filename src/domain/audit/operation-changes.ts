@@ -37,7 +37,7 @@ import { byField, FIELD_NAMES, REGISTER_FIELDS } from '../register/fields.ts';
 import { PERIOD_BASIS_WORDS } from '../reports/village-lines.ts';
 import { STAGE_WORDS, TASK_STATUS_WORDS } from '../tasks/task-words.ts';
 import type { Language, Text } from '../text.ts';
-import { USER_ROLE_WORDS } from '../users/user-words.ts';
+import { DUTY_WORDS, USER_ROLE_WORDS } from '../users/user-words.ts';
 import type { Words } from '../words.ts';
 
 export interface ChangedField {
@@ -231,6 +231,7 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   rentPlan: field('rent plan', '租金计划'),
   resultsConfirmedBecause: field('results confirmed because', '确认银行结果的原因'),
   roles: field('roles', '角色', USER_ROLE_WORDS),
+  duty: field('duty', '职责', DUTY_WORDS),
   selection: field('bills', '账单', SELECTIONS),
   decidedAs: field('decided as', '处理方式', DECISION_KIND_WORDS),
   decisionId: field('decision', '处理编号'),

@@ -5,6 +5,8 @@ import type { UserRole } from './user-role.ts';
 
 /** Tells these tokens from the admin token, and lets scanners for leaked secrets find them. */
 export const PROGRAM_TOKEN_PREFIX = 'rooftally_program_';
+/** Release 0.7.0 does not know duties. It does not know this prefix either, so it refuses a limited token (USR-26). */
+export const LIMITED_TOKEN_PREFIX = 'rooftally_limited_';
 /** With the user's name before it, the name fits the 64 characters of an order's responsible person. */
 export const PROGRAM_NAME_LENGTH_MAX = 20;
 

@@ -7,6 +7,7 @@
 
 import { p } from '@mikro-orm/core';
 import type { IdentityState } from '../../domain/users/company-login.ts';
+import type { Duty } from '../../domain/users/duty.ts';
 import type { UserRole } from '../../domain/users/user-role.ts';
 import { counter, createdAt, digest, id, instant, stateVersion, text } from './columns.ts';
 import { defineTable } from './define-table.ts';
@@ -98,6 +99,8 @@ export const ProgramToken = defineTable({
     name: text(20),
     tokenDigest: digest(),
     roles: p.json<readonly UserRole[]>(),
+    /** Null: the token is not limited. A limited token has no roles. */
+    duty: text(16).$type<Duty>().strictNullable(),
     /** The user who made the token. Null: it was made with `rooftally tokens`, and belongs to no person. */
     userId: id().strictNullable(),
     revokedTime: instant().strictNullable(),

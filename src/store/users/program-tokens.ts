@@ -8,7 +8,7 @@ import { alias, insertInto, type Picked, pick, type RowOf, sql } from '../statem
 const t = alias(ProgramToken, 't');
 const u = alias(ConsoleUserTable, 'u');
 
-const COLUMNS = sql`${pick(t, 'id', 'name', 'roles', 'userId', 'revokedTime', 'createTime')},
+const COLUMNS = sql`${pick(t, 'id', 'name', 'roles', 'duty', 'userId', 'revokedTime', 'createTime')},
   ${u.name.as('createdBy')}, ${u.roles.as('creatorRoles')}, ${u.disabledTime.as('creatorDisabledTime')}`;
 const WITH_CREATOR = sql`${t} LEFT JOIN ${u} ON ${u.id} = ${t.userId}`;
 
@@ -19,7 +19,7 @@ export interface ProgramTokenRow extends Omit<RowOf<typeof COLUMNS>, 'createdBy'
 
 export function insertProgramToken(
   db: Db,
-  token: Picked<typeof t, 'name' | 'tokenDigest' | 'roles' | 'userId'>,
+  token: Picked<typeof t, 'name' | 'tokenDigest' | 'roles' | 'duty' | 'userId'>,
 ): Promise<string> {
   return db.insert(insertInto(ProgramToken, { ...token, roles: JSON.stringify(token.roles) }));
 }

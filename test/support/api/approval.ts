@@ -28,6 +28,7 @@ export async function asApprover(db: Db) {
     await insertProgramToken(db, {
       name: 'approver',
       roles: ['viewer', 'clerk'],
+      duty: null,
       userId: null,
       tokenDigest,
     }).catch(async (error) => {

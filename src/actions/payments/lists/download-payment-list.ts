@@ -1,5 +1,6 @@
 /** Checks that a payment list may be downloaded, and records the download before the first byte is sent (LST-2). */
 import type { Language } from '../../../domain/text.ts';
+import type { Duty } from '../../../domain/users/duty.ts';
 import type { UserRole } from '../../../domain/users/user-role.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
@@ -48,7 +49,7 @@ interface ListPart {
 }
 
 interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, DownloadConfirmation {
-  readonly operator: { readonly name: string; readonly roles: readonly UserRole[] };
+  readonly operator: { readonly name: string; readonly roles: readonly UserRole[]; readonly duty?: Duty };
 }
 
 /**
@@ -90,7 +91,7 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
 
 async function lockList(
   tx: Transaction,
-  { paymentOrderId, projectCompanyId, operator: { roles } }: ListDownload,
+  { paymentOrderId, projectCompanyId, operator: { roles, duty } }: ListDownload,
 ): Promise<ListToSend> {
   const order = await lockOrder(tx, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
@@ -107,7 +108,7 @@ async function lockList(
   const withdrawn = (await listBatchesOfPart(tx, part)).find((batch) => batch.withdrawnBy !== null);
   if (withdrawn !== undefined) throw batchWithdrawn(withdrawn);
   const versionNo = order.currentPublishVersion!;
-  const hasWholeNumbers = roles.includes('clerk') || roles.includes('cashier');
+  const hasWholeNumbers = roles.includes('clerk') || roles.includes('cashier') || duty === 'treasury';
   const numbers = hasAccounts === 0 ? null : hasWholeNumbers ? 'WHOLE' : 'MASKED';
   return { orderNo, versionId: paymentOrderVersionId, versionNo, language, fileVersion, companies, numbers };
 }
