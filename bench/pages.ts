@@ -3,7 +3,7 @@
  * forgotten: each GET route without a filter, for the month, for a partner's month, and that with each value of each
  * choice.
  */
-import { adminOpenApiDocument } from '../src/control/openapi.ts';
+import { consoleOpenApiDocument } from '../src/control/openapi.ts';
 import { HOUR_MS } from '../src/engine/scheduler/watch-changes.ts';
 import type { Company, Watcher } from './company.ts';
 import { monthAt } from './company-files.ts';
@@ -28,7 +28,7 @@ const NEVER_BARE =
   /^\/(lock-releases|reconciliation|verification-totals|bank-lines)$|basis-change$|candidate-totals$/;
 
 export const GET_ROUTES = Object.entries(
-  adminOpenApiDocument().paths as Record<string, { get?: { parameters?: Parameter[] } }>,
+  consoleOpenApiDocument().paths as Record<string, { get?: { parameters?: Parameter[] } }>,
 ).flatMap(([path, { get }]) =>
   get === undefined
     ? []

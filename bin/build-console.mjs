@@ -1,6 +1,6 @@
 // Builds the web console into console/dist, if its sources, the operators' API or the packages have changed.
 //
-// The types and the client of the API are generated first, from the OpenAPI document that the server itself serves.
+// The types and the client of the API are generated first, from an OpenAPI document of all the server's routes.
 // So a page that uses a field that no longer exists does not compile.
 //
 // `--force` builds it even if nothing has changed.
@@ -63,11 +63,11 @@ export async function buildConsole({ force = false, log = console.log } = {}) {
 export async function generateClient() {
   // The generator imports "typescript", but version 7 has no library that it could use.
   await import('./linter-typescript.mjs');
-  const { adminOpenApiDocument } = await import('../src/control/openapi.ts');
+  const { consoleOpenApiDocument } = await import('../src/control/openapi.ts');
   const { createClient } = await import('@hey-api/openapi-ts');
-  const document = join(PROJECT_FOLDER, '.stack', 'admin-openapi.json');
+  const document = join(PROJECT_FOLDER, '.stack', 'console-openapi.json');
   mkdirSync(join(PROJECT_FOLDER, '.stack'), { recursive: true });
-  writeFileSync(document, JSON.stringify(adminOpenApiDocument()));
+  writeFileSync(document, JSON.stringify(consoleOpenApiDocument()));
   await createClient({
     input: document,
     output: CLIENT_FOLDER,

@@ -1,10 +1,11 @@
 /**
- * Describes what other programs rely on as compact text: both APIs, and the columns of downloaded lists. A test compares
- * the texts with their copies in `test/contracts/`, so that no contract changes by accident.
+ * Describes what other programs rely on as compact text: the public operations of both APIs, and the columns of
+ * downloaded lists. A test compares the texts with their copies in `test/contracts/`, so that no contract changes by
+ * accident.
  */
 import { join } from 'node:path';
 import { dispositionOf } from '../../src/api/serve-list.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { publicOpenApiDocument } from '../../src/control/openapi.ts';
 import { LANGUAGES } from '../../src/domain/text.ts';
 import { openApiDocument } from '../../src/partner-api/openapi.ts';
 import { exportedRoutes } from '../../test/support/api/declared-routes.ts';
@@ -17,7 +18,7 @@ export const CONTRACTS_FOLDER = join(import.meta.dirname, '../../test/contracts'
 /** The text of each contract, by its file name. */
 export const CONTRACTS: Readonly<Record<string, () => string>> = {
   'partner-api.txt': () => fileOf(describeApi(openApiDocument())),
-  'operators-api.txt': () => fileOf(describeApi(adminOpenApiDocument())),
+  'operators-api.txt': () => fileOf(describeApi(publicOpenApiDocument())),
   'downloads.txt': () => fileOf(describeDownloads()),
 };
 
@@ -78,7 +79,7 @@ function describeOperation({
   ...rest
 }: Part): string {
   return indented([
-    // The description of an operation names the role that it needs.
+    // The description of an operation names the role or duty that it needs.
     description === undefined ? summary : `${summary}. ${description}`,
     keywordsOf(rest).join(' '),
     ...parameters.map((one: Part) => `${one.in} ${describeField(one.name, one.required, one.schema)}`),

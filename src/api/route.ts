@@ -19,6 +19,8 @@
  * `show` reads one answer, `list` reads pages and exports them, `download` sends a file, `command` takes JSON and
  * `upload` takes a file. Each refuses query parameters that it does not declare. A handler begins no transaction; it
  * calls an action. For another status, a header or a cookie, it uses `call.response`.
+ *
+ * A route is closed to limited tokens unless it declares `duties`, and internal unless it has `duties` or `publicIn`.
  */
 
 import type { Request, RequestHandler, Response } from 'express';
@@ -77,6 +79,9 @@ export interface Context extends Engine, Services {
   readonly sessionKeys: SessionKeys;
 }
 
+/** `other` is for routes that are public only because the user docs or the examples show them. */
+export type PublicSection = 'control-plane' | 'other';
+
 type Service = 'leases' | 'inspection';
 type ContextWith<Needed extends Service> = Context & Required<Pick<Context, Needed>>;
 
@@ -86,6 +91,8 @@ interface Described<Address extends string, Needed extends Service> {
   readonly summary: string;
   /** The limited tokens that may call the route, whatever its role. Default: none (USR-24). */
   readonly duties?: readonly Duty[];
+  /** Makes the route public, in this section of `/docs`. A route with neither this nor duties is internal (CON-70). */
+  readonly publicIn?: PublicSection;
   /** The route exists only in a process that has this service. */
   readonly needs?: Needed;
   /** It reads or writes a whole month, so a client may get its answer later (`late-answers.ts`). */
@@ -126,6 +133,11 @@ export interface Route<Address extends string = string, Schema extends z.ZodType
 /** One of these roles is enough for the route. */
 export function rolesOf({ role, orRoles = [] }: Route): UserRole[] {
   return [role, ...orRoles];
+}
+
+/** API clients can rely on a public route. The others serve the console, and may change. */
+export function isPublic({ duties = [], publicIn }: Route): boolean {
+  return duties.length > 0 || publicIn !== undefined;
 }
 
 /** The request, as a handler sees it. */

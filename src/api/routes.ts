@@ -1,4 +1,4 @@
-/** All routes of the operators' API, in the order of the OpenAPI document. */
+/** All routes of the operators' API, in the order of the OpenAPI documents. */
 
 import { listAudit } from './audit/operations.ts';
 import { BACKUP_ROUTES } from './backups/backup-status.ts';

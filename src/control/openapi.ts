@@ -1,25 +1,56 @@
 /**
- * `/admin/openapi.json`: the operators' API, made from the schemas that validate requests (ING-10). It reads the
- * same declarations as the router.
+ * Describes the operators' API with the schemas that validate requests (ING-10). It reads the same declarations as the
+ * router. API clients get the public operations, and the console's client is generated from all of them (CON-70).
  */
 
 import { z } from 'zod';
 import { COOKIE_NAME } from '../api/access/session.ts';
 import { components } from '../api/fields.ts';
 import { filter } from '../api/filters.ts';
-import { type Route, rolesOf } from '../api/route.ts';
+import { isPublic, type PublicSection, type Route, rolesOf } from '../api/route.ts';
 import { ROUTES } from '../api/routes.ts';
+import { DUTIES, type Duty } from '../domain/users/duty.ts';
+import { DUTY_SUMMARIES, DUTY_WORDS } from '../domain/users/user-words.ts';
 import { EXPORT_TYPES } from '../files/write/formats.ts';
 import { type Json, jsonSchema, paging, pathParameter, query, ref } from '../http/openapi-parts.ts';
 import { parseAddress } from '../http/route-parts.ts';
 import { problemSchema } from '../partner-api/reply-schemas.ts';
 
-export function adminOpenApiDocument(): Json {
+/** The sections of `/docs`. An operation stands in the section of each of its duties. */
+const TAGS: Readonly<Record<Duty | PublicSection, { readonly name: string; readonly description: string }>> =
+  {
+    ...(Object.fromEntries(DUTIES.map((duty) => [duty, tagOf(duty)])) as Record<
+      Duty,
+      ReturnType<typeof tagOf>
+    >),
+    'control-plane': {
+      name: 'Control plane',
+      description: 'Shows the workers’ state, and pauses, resumes, stops and retries their work.',
+    },
+    other: { name: 'Other', description: 'Further operations that the manual or the examples show.' },
+  };
+
+function tagOf(duty: Duty) {
+  const description = `${DUTY_SUMMARIES[duty].en} A token with the duty \`${duty}\` can call exactly these operations.`;
+  return { name: DUTY_WORDS[duty].en, description };
+}
+
+/** `/admin/openapi.json`, which `/docs` shows. */
+export function publicOpenApiDocument(): Json {
+  return documentOf(ROUTES.filter(isPublic));
+}
+
+/** It also has the internal operations. It is not served. */
+export function consoleOpenApiDocument(): Json {
+  return documentOf(ROUTES);
+}
+
+function documentOf(routes: readonly Route[]): Json {
   const paths: Record<string, Json> = {};
-  for (const route of ROUTES) {
+  for (const route of routes) {
     const { method, path } = parseAddress(route.address);
     paths[`/admin/api/v1${path}`] ??= {};
-    paths[`/admin/api/v1${path}`]![method] = describe(path, route);
+    paths[`/admin/api/v1${path}`]![method] = describe(route);
   }
   return {
     openapi: '3.1.0',
@@ -27,17 +58,18 @@ export function adminOpenApiDocument(): Json {
       title: 'Rooftally operators’ API',
       version: '1',
       description:
-        'Every change is recorded with its author, the values before and after, and the reason. Unknown query parameters are refused. Problems and messages are in English or Chinese, as Accept-Language asks.',
+        'The public operations. All other routes are internal to the console, and may change in any release. Every change is recorded with its author, the values before and after, and the reason. Unknown query parameters are refused. Problems and messages are in English or Chinese, as Accept-Language asks.',
     },
     servers: [{ url: '/' }],
     security: [{ adminToken: [] }, { session: [] }],
+    tags: Object.values(TAGS),
     paths,
     components: {
       securitySchemes: {
         adminToken: { type: 'http', scheme: 'bearer', description: 'The admin token, or an API token.' },
         session: { type: 'apiKey', in: 'cookie', name: COOKIE_NAME },
       },
-      schemas: { ...answerSchemas(), Problem: jsonSchema(problemSchema) },
+      schemas: schemasUsedBy(paths, { ...answerSchemas(), Problem: jsonSchema(problemSchema) }),
     },
   };
 }
@@ -53,14 +85,23 @@ function answerSchemas(): Json {
   );
 }
 
-function describe(path: string, route: Route): Json {
-  const { needsReason = false, id, summary, status = 200, body, answer, file } = route;
+function schemasUsedBy(paths: Json, schemas: Json): Json {
+  const namesIn = (part: unknown) => JSON.stringify(part).match(/(?<="#\/components\/schemas\/)[^"]+/g) ?? [];
+  const used = new Set(namesIn(paths));
+  // The loop also visits the names that it adds.
+  for (const name of used) for (const inner of namesIn(schemas[name])) used.add(inner);
+  return Object.fromEntries(Object.entries(schemas).filter(([name]) => used.has(name)));
+}
+
+function describe(route: Route): Json {
+  const { duties = [], publicIn, needsReason = false, id, summary, status = 200, body, answer, file } = route;
   const parameters = parametersOf(route);
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${rolesOf(route).join('` or `')}\`.${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}`,
-    tags: [path.split('/')[1]],
+    description: `${describeRights(route)}${needsReason ? ` ${describeReason(body)}` : ''}${route.takesLong ? LATE : ''}`,
+    tags: [...duties, ...(publicIn === undefined ? [] : [publicIn])].map((section) => TAGS[section].name),
+    'x-duties': duties,
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(route.takesFile === true ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),
     ...(body === undefined
@@ -80,6 +121,12 @@ function describe(path: string, route: Route): Json {
       },
     },
   };
+}
+
+function describeRights(route: Route): string {
+  const { duties = [] } = route;
+  const orDuty = duties.length === 0 ? '' : `, or the duty \`${duties.join('` or `')}\``;
+  return `Needs the role \`${rolesOf(route).join('` or `')}\`${orDuty}.`;
 }
 
 const LATE =

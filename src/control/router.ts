@@ -21,7 +21,7 @@ import { parseAddress } from '../http/route-parts.ts';
 import { WrongTokens } from '../http/wrong-tokens.ts';
 import { serveOpenApi } from '../partner-api/openapi.ts';
 import { type BoardDependencies, boardRouter } from './board/router.ts';
-import { adminOpenApiDocument } from './openapi.ts';
+import { publicOpenApiDocument } from './openapi.ts';
 import { companyLoginRouter } from './sign-in/company-login.ts';
 import { firstAccountRouter } from './sign-in/first-account.ts';
 import { loginRouter } from './sign-in/login.ts';
@@ -64,7 +64,7 @@ export function createControlRouter(dependencies: ControlDependencies): Router {
   if (secret !== undefined) router.use('/first-account', firstAccountRouter({ ...signIn, secret }));
   router.use('/logout', logoutRouter(store, keys));
   router.use('/board', boardRouter({ ...dependencies, keys, authenticate }));
-  router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument));
+  router.get('/openapi.json', authenticate, serveOpenApi(publicOpenApiDocument));
   const context = { ...dependencies.engine, ...dependencies, sessionKeys: keys };
   router.use('/api/v1', authenticate, forbidCaching(), apiRouter(ROUTES, context));
   return router;

@@ -1,7 +1,7 @@
 /** Goes through all confirmations that the operators' OpenAPI document marks, so that none can be optional. */
 import { expect } from 'chai';
 import { CONFIRMS } from '../../src/api/confirmations.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import type { Store } from '../../src/store/store.ts';
 import { openOffice } from '../owed/decisions-set-up.ts';
 import { openTreasury } from '../payments/lists/transfers-set-up.ts';
@@ -75,7 +75,7 @@ function listOptionalFields(route: string, schema: Schema): Field[] {
 
 /** The optional fields and query parameters of all changes and downloads. A read that answers JSON moves no money. */
 const FIELDS = Object.entries(
-  adminOpenApiDocument().paths as Record<string, Record<string, Operation>>,
+  consoleOpenApiDocument().paths as Record<string, Record<string, Operation>>,
 ).flatMap(([path, operations]) =>
   Object.entries(operations).flatMap(([method, { parameters = [], requestBody, responses }]) => {
     if (method === 'get' && 'application/json' in responses[200]!.content) return [];

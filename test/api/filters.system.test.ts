@@ -3,7 +3,7 @@
  * filter cannot be accepted and then ignored.
  */
 import { expect } from 'chai';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import { expectSameInPages } from '../support/api/control-plane.ts';
 import { Differences, PropStations, Sessions } from '../support/database/tables.ts';
 import { insertNumberedRow, insertRow, insertRows } from '../support/rows/factory.ts';
@@ -46,7 +46,7 @@ describe('control: filters', () => {
   setUpLists();
 
   it('CON-2 CON-4 CON-11 every list with rows applies each filter, and has the same rows in pages', async () => {
-    const { paths } = adminOpenApiDocument() as unknown as {
+    const { paths } = consoleOpenApiDocument() as unknown as {
       paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;
     };
     const emptySelection = await plane.ask('POST', '/station-selections', { text: 'NO-SUCH-ROOF' });

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { rules } from '../../src/actions/inspection/all.ts';
 import { inspect } from '../../src/actions/inspection/inspect.ts';
 import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { countRowsRead } from '../support/database/rows-read.ts';
@@ -173,7 +173,7 @@ describe('control: lists of a large company', function () {
 
 /** The GET routes of the OpenAPI document, with a value filled in for the parameter in their path. */
 function described(): [path: string, parameters: readonly Parameter[]][] {
-  const { paths } = adminOpenApiDocument() as {
+  const { paths } = consoleOpenApiDocument() as {
     paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;
   };
   return Object.entries(paths).flatMap(([path, { get }]) => {

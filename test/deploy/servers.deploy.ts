@@ -2,6 +2,7 @@
 
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import { OnlineMigration } from '../../src/store/online-migration.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -84,9 +85,7 @@ describe('other servers', () => {
 
 /** Asks for each list and overview that needs no id, because a statement may not work on every server. */
 async function findFailingReads(url: string): Promise<string[]> {
-  const headers = { authorization: `Bearer ${ADMIN_TOKEN}` };
-  const description = await fetch(`${url}/admin/openapi.json`, { headers });
-  const { paths } = (await description.json()) as { paths: Record<string, object> };
+  const { paths } = consoleOpenApiDocument() as { paths: Record<string, object> };
   const statuses = new Map<string, number>();
   for (const [path, methods] of Object.entries(paths))
     if ('get' in methods && !path.includes('{'))

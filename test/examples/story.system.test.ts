@@ -21,6 +21,7 @@ import { observedOf, tellStory } from '../../examples/demo/story.ts';
 import { verdict } from '../../examples/demo/verdict.ts';
 import { ApiClient } from '../../src/cli/client/api-client.ts';
 import { LiveLines } from '../../src/cli/output/live-lines.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { askEveryGet } from '../support/api/routes.ts';
@@ -129,10 +130,7 @@ describe('the demo, on a complete system', () => {
   if (FULL_RUN)
     it('ING-10 no GET request to the operators’ API answers with a server error', async () => {
       const ask = <Path extends string>(path: Path) => askControl(system.url, 'GET', path);
-      const document = await fetch(`${system.url}/admin/openapi.json`, {
-        headers: { authorization: `Bearer ${ADMIN_TOKEN}` },
-      });
-      const { paths } = (await document.json()) as { paths: Record<string, object> };
+      const { paths } = consoleOpenApiDocument() as { paths: Record<string, object> };
       const routes = Object.entries(paths)
         .filter(([, methods]) => 'get' in methods)
         .map(([path]) => `GET ${path.replace('/admin/api/v1', '')}`);

@@ -5,6 +5,7 @@
  */
 
 import { expect } from 'chai';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { AS, sql } from '../../src/store/statement.ts';
 import { plain } from '../support/database/plain-sql.ts';
@@ -168,7 +169,7 @@ describe('temporary states of the platform', () => {
       ['GET', '/api/v1/pushes/1/bills'],
       ['GET', `/api/v1/completeness?month=${MONTH}`],
       // Without bills, the warnings need no database.
-      ...(await describedGets()).map(
+      ...describedGets().map(
         (path): ApiRequest => ['GET', path.replace(/verification-warnings$/, '$&?partnerBillIds=1')],
       ),
       ...commands().map(([method, path, body]): ApiRequest => [method, `/admin/api/v1${path}`, body ?? {}]),
@@ -187,8 +188,8 @@ describe('temporary states of the platform', () => {
    * `/import-kinds`, `/disk`, `/backup-status` outside `start`, `/demo` outside the demo, `/company-login` without an emergency admin, and
    * `/me` for the admin token.
    */
-  async function describedGets(): Promise<string[]> {
-    const document = (await (await send('GET', '/admin/openapi.json')).json()) as {
+  function describedGets(): string[] {
+    const document = consoleOpenApiDocument() as {
       paths: Record<string, object>;
     };
     return Object.entries(document.paths)

@@ -6,6 +6,7 @@ import type { Router } from 'express';
 import { Redis } from 'ioredis';
 import { pino } from 'pino';
 import { createApp } from '../../src/control/app.ts';
+import { consoleOpenApiDocument, publicOpenApiDocument } from '../../src/control/openapi.ts';
 import { createControlRouter } from '../../src/control/router.ts';
 import { listen } from '../../src/http/server.ts';
 import { sql } from '../../src/store/statement.ts';
@@ -42,7 +43,7 @@ describe('the OpenAPI descriptions', () => {
   let routes: string[];
   let redis: Redis;
   let partner: MadePartner;
-  /** The description of the partners' API, and then that of the operators' API. */
+  /** The description of the partners' API, and then the console's, which has all routes of the operators' API. */
   const documents: Described[] = [];
 
   const get = (path: string) => fetch(url + path, { headers: { authorization: `Bearer ${ADMIN_TOKEN}` } });
@@ -71,8 +72,8 @@ describe('the OpenAPI descriptions', () => {
     const server = await listen(app, { host: '127.0.0.1', port: 0, requestTimeoutMs: 60_000 });
     url = server.url;
     close = () => server.close(0);
-    for (const path of ['/openapi.json', '/admin/openapi.json'])
-      documents.push((await (await get(path)).json()) as Described);
+    documents.push((await (await get('/openapi.json')).json()) as Described);
+    documents.push(JSON.parse(JSON.stringify(consoleOpenApiDocument())));
   });
   after(async () => {
     redis.disconnect();
@@ -92,8 +93,8 @@ describe('the OpenAPI descriptions', () => {
     expect(described.sort()).to.deep.equal([...new Set(routes)].sort());
   });
 
-  it('ING-10 both descriptions are valid OpenAPI 3.1, with a unique name for each operation', async () => {
-    for (const document of documents) {
+  it('ING-10 all descriptions are valid OpenAPI 3.1, with a unique name for each operation', async () => {
+    for (const document of [...documents, (await (await get('/admin/openapi.json')).json()) as Described]) {
       const { valid, errors } = await new Validator().validate({ ...document });
       expect([valid, document.openapi], JSON.stringify(errors)?.slice(0, 500)).to.deep.equal([true, '3.1.0']);
       const ids = Object.values(document.paths).flatMap((methods) =>
@@ -219,6 +220,10 @@ describe('the OpenAPI descriptions', () => {
       expect(parsed.error?.issues, path).to.equal(undefined);
     }
     expect(paths.length).to.be.greaterThan(20);
+  });
+
+  it('CON-70 API clients get the description of the public operations', async () => {
+    expect(await (await get('/admin/openapi.json')).text()).to.equal(JSON.stringify(publicOpenApiDocument()));
   });
 
   it('only operators can read the description of the operators’ API', async () => {

@@ -6,7 +6,7 @@
  */
 import { expect } from 'chai';
 import { inspect } from '../../src/actions/inspection/inspect.ts';
-import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { consoleOpenApiDocument } from '../../src/control/openapi.ts';
 import { listOperations } from '../../src/store/audit/operation-lists.ts';
 import {
   ordersOfStations,
@@ -77,7 +77,7 @@ describe('control: lists by pasted station numbers', () => {
   });
 
   it('CON-11 every list of the operators’ API with stations supports this filter', () => {
-    const { paths } = adminOpenApiDocument() as {
+    const { paths } = consoleOpenApiDocument() as {
       paths: Record<string, { get?: { parameters?: { name: string }[] } }>;
     };
     const without = Object.entries(paths).flatMap(([path, { get }]) => {

@@ -44,7 +44,7 @@ export const partnerBillFilters = {
   askedAgain: filter.flag(
     'True: only paid bills that need a new verdict, because the figures of the side that was not chosen for payment, or a proposal’s deduction or frozen amount, have changed.',
   ),
-  state: filter.oneOf(BILL_STATES, 'Only bills in this state. For NO_BILL, see GET /missing-stations.'),
+  state: filter.oneOf(BILL_STATES, 'Only bills in this state.'),
   obstacle: filter.oneOf(
     OBSTACLE_CODES,
     'Only bills with this first obstacle. In the state BEING_PAID, the order’s own lock is skipped.',

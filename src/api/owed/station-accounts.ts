@@ -66,7 +66,7 @@ const account = namedSchema(
     lastPayment: z.strictObject({ time: instant.nullable(), amount: money }).nullable(),
     options: z
       .array(option)
-      .meta({ description: 'The decisions that POST /owner-decisions currently accepts for this account.' }),
+      .meta({ description: 'The decisions that a clerk can currently request for this account.' }),
   }),
 );
 

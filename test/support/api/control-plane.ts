@@ -91,7 +91,7 @@ export async function startControlPlane(
   };
 }
 
-/** Checks for every test that a successful answer matches `/admin/openapi.json` (CON-4). */
+/** Checks for every test that a successful answer matches its described schema (CON-4). */
 function requireDescribed(method: string, path: string, { status, body }: Answer): void {
   if (status >= 300 || body === null) return;
   const schema = findAnswer(method, path);
