@@ -125,6 +125,7 @@ const listAll = list('GET /bulk-actions', {
 const showOne = show('GET /bulk-actions/{id}', {
   id: 'showBulkAction',
   summary: 'Show a bulk action with its progress in items and amounts',
+  duties: ['platform'],
   ids: { id: noSuchAction },
   answer: bulkAction,
   read: ({ store }, { path, language }) => viewAction(store, path.id, language),
@@ -133,6 +134,7 @@ const showOne = show('GET /bulk-actions/{id}', {
 const listAllItems = list('GET /bulk-actions/{id}/items', {
   id: 'listBulkActionItems',
   summary: 'List the items of a bulk action with their results',
+  duties: ['platform'],
   ids: { id: noSuchAction },
   filters: {
     state: filter.oneOf(ITEM_STATES, 'Only items in this state.'),

@@ -85,6 +85,7 @@ const previewVerification = command('POST /bulk-verifications', {
   summary:
     'Preview the verification of many bills: save the list of bills that match a filter, without changing them',
   role: 'clerk',
+  duties: ['platform'],
   status: 201,
   body: filterBodySchema(VERIFICATION_CHOICES),
   answer: bulkAction,
@@ -132,6 +133,7 @@ const startVerification = command('POST /bulk-verifications/{id}/start', {
   summary:
     'Verify the bills of a preview in the background, with one reason for all; matching bills need none',
   role: 'clerk',
+  duties: ['platform'],
   status: 202,
   takesLong: true,
   body: reasonBody.extend({

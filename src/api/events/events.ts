@@ -12,6 +12,7 @@ import { list } from '../route.ts';
 export const listEvents = list('GET /events', {
   id: 'listEvents',
   summary: 'List events, oldest first; the cursor is the id of the last event that you have',
+  duties: ['platform', 'approval', 'treasury'],
   filters: { partnerOrgId: filter.id('The events that this partner gets, instead of the company’s.') },
   pageName: 'FeedEvents',
   item: namedSchema(

@@ -176,6 +176,7 @@ async function previewOf(
 const showEvents = show('GET /own-stations/{id}/household-events', {
   id: 'showHouseholdEvents',
   summary: 'Show the reported sales, deaths and closed cards of one of our stations, newest first',
+  duties: ['platform', 'approval'],
   ids: { id: notFound },
   answer: namedSchema('HouseholdEvents', z.strictObject({ events: z.array(event) })),
   async read({ store }, { path }) {
@@ -191,6 +192,7 @@ const previewNew = command('POST /own-stations/{id}/household-event-previews', {
   ...ON_STATION,
   id: 'previewHousehold',
   summary: 'Show the months and the money that a sale, a death or a closed card concerns',
+  duties: ['platform'],
   body: z.strictObject({ happening }),
   answer: preview,
   async run({ store }, { happening }, { path, operator }) {
@@ -204,6 +206,7 @@ const file = command('POST /own-stations/{id}/household-events', {
   id: 'fileHouseholdEvent',
   summary:
     'Report a sale, a death or a closed card, and stop payments at once; a repeated request returns 200',
+  duties: ['platform'],
   status: 201,
   body: z.strictObject({
     happening,
@@ -223,6 +226,7 @@ const previewWaiting = command('POST /household-events/{id}/previews', {
   ...ON_EVENT,
   id: 'previewHouseholdEvent',
   summary: 'Show what the approval of a waiting request would do now',
+  duties: ['approval'],
   body: z.strictObject({}),
   answer: preview,
   run: async ({ store }, _body, { path, operator }) =>
@@ -233,6 +237,7 @@ const approve = command('POST /household-events/{id}/approve', {
   ...ON_EVENT,
   id: 'approveHouseholdEvent',
   summary: 'Approve and carry out a request that another person has filed; not with the admin token',
+  duties: ['approval'],
   body: z.strictObject({
     reason: shortReason.optional(),
     acceptedWarnings,
@@ -251,6 +256,7 @@ const reject = command('POST /household-events/{id}/reject', {
   ...ON_EVENT,
   id: 'rejectHouseholdEvent',
   summary: 'Reject or withdraw a pending request; the payment stop and the hold on the card remain',
+  duties: ['approval'],
   body: z.strictObject({ reason: shortReason }),
   answer: event,
   run: async ({ store }, { reason }, call) =>
@@ -261,6 +267,7 @@ const reveal = command('POST /household-events/{id}/reveal', {
   ...ON_EVENT,
   id: 'revealNewCard',
   summary: 'Show the full number of a waiting request’s card, or null; the audit log records it',
+  duties: ['approval'],
   body: z.strictObject({}),
   answer: namedSchema('NewCardNumber', z.strictObject({ accountNo: z.string().nullable() })),
   async run({ store }, _body, call) {

@@ -63,6 +63,7 @@ const importDifference = namedSchema(
 const listAll = list('GET /imports/{id}/differences', {
   id: 'listImportDifferences',
   summary: 'List the differences between the books and an upload',
+  duties: ['platform'],
   filters: {
     question: filter.text('Only the differences with this question’s code.'),
     stationSelection: filter.stationSelection,
@@ -125,6 +126,7 @@ const continueOne = command('POST /imports/{id}/continue', {
   id: 'continueImport',
   summary:
     'Check the unanswered rows of an ended import again, from its stored file; the response is a new import',
+  duties: ['platform'],
   status: 202,
   answer: fileImport,
   async run({ store }, _body, call) {
@@ -143,6 +145,7 @@ const continueOne = command('POST /imports/{id}/continue', {
 const showOfStation = show('GET /own-stations/{id}/open-questions', {
   id: 'showOpenQuestions',
   summary: 'Show the waiting rows and questions of uploads that stop a station’s payments',
+  duties: ['platform'],
   ids: { id: noSuchStation },
   answer: namedSchema(
     'OpenQuestions',

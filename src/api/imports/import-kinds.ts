@@ -59,6 +59,7 @@ const importKind = namedSchema(
 const listKinds = show('GET /import-kinds', {
   id: 'listImportKinds',
   summary: 'List the kinds of import with their columns, and the limits of a file',
+  duties: ['platform', 'treasury'],
   filters: BASIS_FILTER,
   answer: namedSchema(
     'ImportKinds',

@@ -48,6 +48,7 @@ export async function readRows(
 const listRows = list('GET /imports/{id}/rows', {
   id: 'listImportRows',
   summary: 'List the receipts of an import, one for each row of the file',
+  duties: ['platform', 'treasury'],
   filters: {
     outcome: filter.oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'),
     stationSelection: filter.stationSelection,

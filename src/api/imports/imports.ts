@@ -51,6 +51,7 @@ const uploadImport = upload('POST /imports', {
   ...BEFORE_START,
   id: 'uploadImport',
   summary: 'Upload a file; a worker checks it, and nothing is changed before the import is started',
+  duties: ['platform', 'treasury'],
   status: 202,
   filters: {
     kind: filter.oneOf(IMPORT_KINDS, 'Required. GET /import-kinds says what each kind needs.'),
@@ -111,6 +112,7 @@ const checkImport = command('POST /imports/{id}/checks', {
   id: 'checkImport',
   summary:
     'Check the file again with column assignments, answers or declarations; omitted settings keep their values',
+  duties: ['platform', 'treasury'],
   status: 202,
   body: z.strictObject({
     columns: z
@@ -209,6 +211,7 @@ const start = command('POST /imports/{id}/start', {
   ...BY_KIND,
   id: 'startImport',
   summary: 'Start an import that was checked; refused rows are left out',
+  duties: ['platform', 'treasury'],
   status: 202,
   body: z.strictObject({
     reason: reasonForAudit.optional(),
@@ -239,6 +242,7 @@ const decline = command('POST /imports/{id}/decline', {
   id: 'declineImport',
   summary:
     'Decline to import a file, or the remaining questions of an ended import; they leave the inbox and stop no payment',
+  duties: ['platform', 'treasury'],
   body: z.strictObject({
     reason: reasonForAudit.optional().meta({ description: 'Required if the import has ended.' }),
   }),
@@ -254,6 +258,7 @@ const decline = command('POST /imports/{id}/decline', {
 const listAll = list('GET /imports', {
   id: 'listImports',
   summary: 'List imports, newest first',
+  duties: ['platform', 'treasury'],
   filters: {
     kind: filter.oneOf(IMPORT_KINDS, 'Only imports of this kind. Required with a limited token.'),
     partnerOrgId: filter.partnerOrgId,
@@ -287,6 +292,7 @@ const listAll = list('GET /imports', {
 const showOne = show('GET /imports/{id}', {
   id: 'showImport',
   summary: 'Show what an import has read, its totals and its progress',
+  duties: ['platform', 'treasury'],
   answer: fileImport,
   async read({ store }, call) {
     const stored = await getImport(store, call.path.id);

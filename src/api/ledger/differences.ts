@@ -100,6 +100,7 @@ const difference = namedSchema(
 export const listDifferencesRoute = list('GET /differences', {
   id: 'listDifferences',
   summary: 'List the difference ledger, newest month first',
+  duties: ['platform'],
   filters: {
     ...billFilters,
     projectCompanyId: filter.projectCompanyId,

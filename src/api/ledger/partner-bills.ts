@@ -55,6 +55,7 @@ const VERDICTS_MAX = 500;
 export const listPartnerBillsRoute = list('GET /partner-bills', {
   id: 'listPartnerBills',
   summary: 'List current partner bills, newest month first',
+  duties: ['platform'],
   filters: {
     ...partnerBillFilters,
     wait: filter.flag(
@@ -212,6 +213,7 @@ export const verifyBillsRoute = command('POST /verifications', {
   id: 'verifyBills',
   summary: 'Verify bills',
   role: 'clerk',
+  duties: ['platform'],
   body: z.union([
     verdict.transform((one) => ({ verifications: [one], isSingle: true })),
     z.strictObject({

@@ -39,6 +39,7 @@ import { AMOUNT_COLUMNS, amounts, PAYMENT, paymentFields } from './fields.ts';
 export const listPlatformBillsRoute = list('GET /platform-bills', {
   id: 'listPlatformBills',
   summary: 'List our own bills, newest month first',
+  duties: ['platform'],
   filters: {
     ...billFilters,
     projectCompanyId: filter.projectCompanyId,
@@ -166,6 +167,7 @@ export const changePlatformBillsRoute = command('POST /platform-bills', {
   id: 'changePlatformBills',
   summary: 'Create, change or delete our own bills',
   role: 'clerk',
+  duties: ['platform'],
   needsReason: true,
   body: platformBillsBody,
   answer: namedSchema(

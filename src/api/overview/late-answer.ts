@@ -9,6 +9,7 @@ import { show } from '../route.ts';
 export const showLateAnswer = show('GET /late-answers/{id}', {
   id: 'showLateAnswer',
   summary: 'Show the progress or the response of a request that you sent with `Prefer: respond-async`',
+  duties: ['platform', 'approval', 'treasury'],
   needs: 'leases',
   answer: namedSchema(
     'LateAnswer',

@@ -141,6 +141,7 @@ async function answerWith(db: Db, all: readonly Outcome[], language: Language) {
 const listRoute = list('GET /owner-decisions', {
   id: 'listOwnerDecisions',
   summary: 'List the decisions about owners’ accounts',
+  duties: ['approval'],
   filters: {
     status: filter.oneOf(SETTLEMENT_STATUSES, 'Only decisions in this status.'),
     platformStationId: filter.id('Only decisions about this station of ours.'),
@@ -231,6 +232,7 @@ const approveRoute = command('POST /owner-decisions/approve', {
   id: 'approveOwnerDecisions',
   summary: 'Approve decisions that somebody else asked for; the admin token cannot',
   role: 'clerk',
+  duties: ['approval'],
   body: z.strictObject({ ids, reason: maskedReason.optional(), acceptedWarnings: acceptedOwnerWarnings }),
   answer: outcomes,
   async run({ store }, { ids, reason = null, acceptedWarnings }, { operator, language }) {
@@ -246,6 +248,7 @@ const rejectRoute = command('POST /owner-decisions/reject', {
   id: 'rejectOwnerDecisions',
   summary: 'Reject or withdraw decisions that are awaiting approval',
   role: 'clerk',
+  duties: ['approval'],
   body: z.strictObject({ ids, reason: maskedReason }),
   answer: outcomes,
   async run({ store }, { ids, reason }, { operator, language }) {

@@ -66,6 +66,7 @@ const answer = namedSchema(
 const ofBills = show('GET /verification-warnings', {
   id: 'showVerificationWarnings',
   summary: 'Show warnings from the owners’ accounts against verifying these bills as they are',
+  duties: ['platform'],
   filters: { partnerBillIds: filter.ids('The bills.', BILLS_MAX) },
   answer,
   read: ({ store }, { language }, { partnerBillIds }) =>
@@ -75,6 +76,7 @@ const ofBills = show('GET /verification-warnings', {
 const ofPreview = show('GET /bulk-actions/{id}/warnings', {
   id: 'showBulkActionWarnings',
   summary: 'Show the warnings of the bills that a bulk verification has not verified yet',
+  duties: ['platform'],
   takesLong: true,
   ids: { id: noSuchAction },
   answer,

@@ -147,6 +147,7 @@ const caps = z.partialRecord(
 const listAll = list('GET /partners', {
   id: 'listPartners',
   summary: 'List partners',
+  duties: ['platform', 'approval', 'treasury'],
   filters: {
     search: filter.text('Only partners with this text in their name or organisation code, or with this id.'),
     paused: filter.flag('True: only paused partners. False: only the others.'),

@@ -43,6 +43,7 @@ import { accountView, accountWarning, bankAccount, getAccount } from './account-
 const listAll = list('GET /bank-accounts', {
   id: 'listBankAccounts',
   summary: 'List the versions of payees and paying accounts, newest first',
+  duties: ['platform', 'approval'],
   filters: {
     kind: filter.oneOf(ACCOUNT_KINDS, 'Only payees, or only paying accounts.'),
     status: filter.oneOf(ACCOUNT_STATUSES, 'Only versions with this status.'),
@@ -103,6 +104,7 @@ const NO_FILTER: AccountFilter = {
 const showPayees = show('GET /own-stations/{id}/payees', {
   id: 'showPayees',
   summary: 'Show the owners of one of our stations, each with the versions of the payee',
+  duties: ['platform'],
   ids: { id: noSuchStation },
   answer: namedSchema(
     'StationPayees',
@@ -174,6 +176,7 @@ const enterPayee = command('POST /own-stations/{id}/payees', {
   id: 'enterPayee',
   summary: 'Enter a payee, which another person must approve; returns 200 if it equals the version in force',
   role: 'clerk',
+  duties: ['platform'],
   status: 201,
   ids: { id: noSuchStation },
   body: accountBody.extend({
@@ -235,6 +238,7 @@ const approve = command('POST /bank-accounts/{id}/approve', {
   ...ON_VERSION,
   id: 'approveBankAccount',
   summary: 'Approve a bank account version that another person has entered; not with the admin token',
+  duties: ['approval'],
   body: reasonBody.extend({ acceptedWarnings }),
   async run({ store }, { reason, acceptedWarnings }, call) {
     await approveAccount(store, call.path.id, { ...authorOf(call, reason), acceptedWarnings });
@@ -247,6 +251,7 @@ const approveMany = command('POST /bank-account-approvals', {
   summary:
     'Approve several bank account versions, each checked separately; versions that cannot be approved stay unchanged',
   role: 'clerk',
+  duties: ['approval'],
   body: reasonBody.extend({
     versions: z
       .array(z.strictObject({ id: givenId, acceptedWarnings: includedWarnings }))
@@ -272,6 +277,7 @@ const reject = command('POST /bank-accounts/{id}/reject', {
   ...TO_REJECT,
   id: 'rejectBankAccount',
   summary: 'Reject a bank account version that is awaiting approval, or withdraw your own',
+  duties: ['platform', 'approval'],
   body: reasonBody,
   async run({ store }, { reason }, call) {
     const isClerk = rejectsForOthers(call);
@@ -297,6 +303,7 @@ const free = command('POST /bank-accounts/{id}/free', {
   ...ON_VERSION,
   id: 'freeBankAccount',
   summary: 'Lift a hold that another person put on a bank account version; not with the admin token',
+  duties: ['approval'],
   needsReason: true,
   body: reasonBody.extend({
     everywhere: z
@@ -314,6 +321,7 @@ const reveal = command('POST /bank-accounts/{id}/reveal', {
   ...ON_VERSION,
   id: 'revealAccountNumber',
   summary: 'Show the full account number of a bank account version; the audit log records it',
+  duties: ['approval'],
   body: reasonBody,
   answer: namedSchema('AccountNumber', z.strictObject({ accountNo: text })),
   async run({ store }, { reason }, call) {

@@ -46,6 +46,7 @@ const failedTransfer = namedSchema(
 const listRoute = list('GET /failed-transfers', {
   id: 'listFailedTransfers',
   summary: 'List the owners whose rent is unpaid after a failed or returned transfer, and in no new order',
+  duties: ['platform'],
   filters: { partnerOrgId: filter.partnerOrgId, stationSelection: filter.stationSelection },
   item: failedTransfer,
   pageName: 'FailedTransfers',

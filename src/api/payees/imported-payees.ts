@@ -16,6 +16,7 @@ import { includedWarnings, rejectsForOthers, TO_REJECT } from './bank-accounts.t
 const showPayees = show('GET /imports/{id}/payees', {
   id: 'showImportedPayees',
   summary: 'Count the payees that an import has entered; GET /bank-accounts lists them',
+  duties: ['approval'],
   answer: namedSchema(
     'ImportedPayees',
     z.strictObject({
@@ -69,6 +70,7 @@ const progress = namedSchema(
 const showProgress = show('GET /imports/{id}/payees/progress', {
   id: 'showPayeeDecision',
   summary: 'Show the progress of the last approval or rejection of an import’s payees',
+  duties: ['approval'],
   answer: progress,
   read: async ({ store }, { path }) => readProgress(store, (await getImport(store, path.id)).id),
 });
@@ -84,6 +86,7 @@ const approve = command('POST /imports/{id}/payees/approve', {
   id: 'approveImportedPayees',
   summary: 'Approve the waiting payees of an import that other people have uploaded and started',
   role: 'clerk',
+  duties: ['approval'],
   status: 202,
   body: decisionBody.extend({ acceptedWarnings: includedWarnings }),
   answer: progress,
@@ -103,6 +106,7 @@ const reject = command('POST /imports/{id}/payees/reject', {
   ...TO_REJECT,
   id: 'rejectImportedPayees',
   summary: 'Reject the waiting payees of an import, or withdraw the payees of your own import',
+  duties: ['approval'],
   status: 202,
   body: decisionBody,
   answer: progress,

@@ -80,6 +80,7 @@ const pushFields = {
 export const listAnyPushesRoute = list('GET /pushes', {
   id: 'listAnyPushes',
   summary: 'List pushes of all partners, newest first',
+  duties: ['platform'],
   filters: {
     partnerOrgId: filter.partnerOrgId,
     month: filter.month('Only pushes with bills of this month.'),

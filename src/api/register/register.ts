@@ -66,6 +66,7 @@ function viewOf(register: Register, shown = maskDetail): Answer<typeof household
 const showRegister = show('GET /own-stations/{id}/register', {
   id: 'showRegister',
   summary: 'Show the details of a station and its owners; phone, ID number, address and note are masked',
+  duties: ['platform'],
   ids: { id: notFound },
   answer: householdRegister,
   read: async ({ store }, { path }) => viewOf(await getRegister(store, path.id, listMaskedRegisters)),
@@ -85,6 +86,7 @@ const edit = command('POST /own-stations/{id}/register', {
   ...BY_CLERK,
   id: 'editRegister',
   summary: 'Change the details of a station and one owner; omitted fields are kept, and null clears a field',
+  duties: ['platform'],
   body: ownerBody.extend(byField(REGISTER_FIELDS, () => z.string().max(1000).nullish())),
   run: async ({ store }, { reason, owner, ...values }, call) =>
     viewOf(await editDetails(store, call.path.id, owner, values, authorOf(call, reason))),

@@ -109,6 +109,7 @@ const stationOf = (path: { readonly id: string }) => ({ platformStationId: Strin
 const showPlan = show('GET /own-stations/{id}/rent-plan', {
   id: 'showRentPlan',
   summary: 'Show the rent plan of one of our stations',
+  duties: ['platform'],
   ids: { id: notFound },
   answer: namedSchema('RentPlan', z.strictObject(planFields)),
   async read({ store }, { path }) {
@@ -123,6 +124,7 @@ const previewChange = command('POST /own-stations/{id}/rent-plan-previews', {
   id: 'previewRentPlan',
   summary: 'Show which of our bills a rent plan would create, change or remove',
   role: 'clerk',
+  duties: ['platform'],
   ids: { id: notFound },
   body: planBody,
   answer: planChange,
@@ -134,6 +136,7 @@ const change = command('POST /own-stations/{id}/rent-plan', {
   id: 'changeRentPlan',
   summary: 'Enter, change or remove the rent plan of one of our stations',
   role: 'clerk',
+  duties: ['platform'],
   ids: { id: notFound },
   body: planBody.extend({
     basedOn: confirms(['PLAN_NOT_SEEN'], editedPlan, `${EDITED_PLAN} Needed to change or remove a plan.`),

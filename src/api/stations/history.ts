@@ -25,6 +25,7 @@ const fromMonth = month.nullable().meta({ description: 'Null for the first perio
 const showHistory = show('GET /own-stations/{id}/history', {
   id: 'showStationHistory',
   summary: 'Show the owners and project companies of one of our stations, oldest first',
+  duties: ['platform'],
   ids: { id: notFound },
   answer: namedSchema(
     'StationHistory',
@@ -153,6 +154,7 @@ const previewChange = command('POST /own-stations/{id}/history-previews', {
   id: 'previewStationHistory',
   summary: 'Show which months a change of owner or project company would move',
   role: 'operator',
+  duties: ['platform'],
   ids: { id: notFound },
   body: editFields.superRefine(checkFields),
   answer: namedSchema(
@@ -175,6 +177,7 @@ const changeHistory = command('POST /own-stations/{id}/history', {
   id: 'changeStationHistory',
   summary: 'Record, correct or undo a change of owner or project company',
   role: 'operator',
+  duties: ['platform'],
   needsReason: true,
   ids: { id: notFound },
   body: editFields.extend({ reason: reasonForAudit }).superRefine(checkFields),

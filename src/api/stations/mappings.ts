@@ -57,6 +57,7 @@ const mappingFields = {
 const listRoute = list('GET /station-mappings', {
   id: 'listStationMappings',
   summary: 'List station mappings',
+  duties: ['platform'],
   filters: {
     partnerOrgId: filter.partnerOrgId,
     partnerStationNo: filter.text('Only this station of the partner.'),
@@ -152,6 +153,7 @@ const saveRoute = command('POST /station-mappings', {
   id: 'putStationMapping',
   summary: 'Create or change a station mapping',
   role: 'operator',
+  duties: ['platform'],
   body: mappingBody,
   answer: namedSchema('WrittenStationMapping', z.strictObject(mappingFields)),
   async run({ store }, requested, { operator, response }) {

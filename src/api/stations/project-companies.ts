@@ -32,6 +32,7 @@ const renameBody = z.strictObject({
 const listCompanies = list('GET /project-companies', {
   id: 'listProjectCompanies',
   summary: 'List project companies',
+  duties: ['platform'],
   filters: { search: filter.text('Only companies with this text in their name, or with this id.') },
   item: company,
   pageName: 'ProjectCompanies',
@@ -52,6 +53,7 @@ const addCompany = command('POST /project-companies', {
   id: 'createProjectCompany',
   summary: 'Create a project company',
   role: 'operator',
+  duties: ['platform'],
   status: 201,
   body: renameBody.extend({ projectCompanyId: givenId }),
   answer: company,
@@ -72,6 +74,7 @@ const addCompany = command('POST /project-companies', {
 const showCompany = show('GET /project-companies/{id}', {
   id: 'showProjectCompany',
   summary: 'Show a project company',
+  duties: ['platform'],
   ids: { id: noSuchCompany },
   answer: company,
   read: ({ store }, { path }) => getCompany(store, path.id),
@@ -81,6 +84,7 @@ const changeCompany = command('PUT /project-companies/{id}', {
   id: 'renameProjectCompany',
   summary: 'Rename a project company, also in all its mappings',
   role: 'operator',
+  duties: ['platform'],
   ids: { id: noSuchCompany },
   body: renameBody,
   answer: company,

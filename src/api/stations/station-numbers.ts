@@ -40,6 +40,7 @@ const previewRoute = command('POST /station-numbers/preview', {
   id: 'previewStationNumber',
   summary: 'Show which months a change of a partner’s station number concerns',
   role: 'operator',
+  duties: ['platform'],
   body: z.strictObject(numberFields),
   answer: numberChange,
   run: ({ store }, { partnerOrgId, ...request }) => previewNumber(store, partnerOrgId, request),
@@ -49,6 +50,7 @@ const changeRoute = command('POST /station-numbers', {
   id: 'changeStationNumber',
   summary: 'Correct a partner’s station number, or change it from a month',
   role: 'operator',
+  duties: ['platform'],
   body: z.strictObject({ ...numberFields, reason: reasonForAudit }),
   answer: numberChange,
   run: ({ store }, { partnerOrgId, reason, ...request }, call) =>

@@ -102,6 +102,7 @@ export const STATION_FILTERS = {
 const listOwnStations = list('GET /own-stations', {
   id: 'listOwnStations',
   summary: 'List our stations',
+  duties: ['platform'],
   filters: {
     search: filter.text('Only stations with this text in their number, or with this id.'),
     ...STATION_FILTERS,
@@ -209,6 +210,7 @@ const createOwnStation = command('POST /own-stations', {
   id: 'createOwnStation',
   summary: 'Create one of our stations',
   role: 'operator',
+  duties: ['platform'],
   status: 201,
   body: changeBody.required({ platformStationNo: true }).extend({ platformStationId: givenId }),
   answer: namedSchema('CreatedOwnStation', station.extend({ warnings: warnings.optional() })),
@@ -228,6 +230,7 @@ const createOwnStation = command('POST /own-stations', {
 const showOwnStation = show('GET /own-stations/{id}', {
   id: 'showOwnStation',
   summary: 'Show one of our stations',
+  duties: ['platform', 'approval'],
   ids: { id: notFound },
   answer: station,
   read: ({ store }, { path }) => getStation(store, path.id),
@@ -237,6 +240,7 @@ const changeOwnStation = command('PUT /own-stations/{id}', {
   id: 'changeOwnStation',
   summary: 'Change one of our stations; fields that are left out keep their values',
   role: 'operator',
+  duties: ['platform'],
   ids: { id: notFound },
   body: changeBody,
   answer: station,

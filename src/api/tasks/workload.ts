@@ -75,6 +75,7 @@ export const workload = namedSchema(
 export const showWorkload = show('GET /workload', {
   id: 'showWorkload',
   summary: 'Show which work is running, waiting or paused',
+  duties: ['platform'],
   answer: workload,
   async read({ store }) {
     const lanes = await listLaneLoads(store);

@@ -65,6 +65,7 @@ const reason = reasonForAudit.optional();
 const showMe = show('GET /me', {
   id: 'showMe',
   summary: 'Show who is signed in, with roles or duty',
+  duties: ['platform', 'approval', 'treasury'],
   // The admin token is a configured secret that has all roles and belongs to no user.
   answer: namedSchema(
     'Me',

@@ -25,6 +25,7 @@ const lastDownload = z.strictObject({
 const showGap = show('GET /data-gap', {
   id: 'showDataGap',
   summary: 'Show whether payment lists and downloads wait for an answer, because data may be missing',
+  duties: ['treasury'],
   answer: namedSchema(
     'DataGap',
     z.strictObject({
@@ -51,6 +52,7 @@ const answerGap = command('POST /data-gap/answers', {
   summary: 'State whether a download is missing from the data; if one is, all payments are put on hold',
   role: 'clerk',
   orRoles: ['cashier'],
+  duties: ['treasury'],
   body: z.strictObject({
     version: z.string().max(32),
     downloadedLater: z.boolean().optional().meta({

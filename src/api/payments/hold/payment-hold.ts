@@ -43,6 +43,7 @@ export const paymentHold = namedSchema(
 const showHold = show('GET /payment-hold', {
   id: 'showPaymentHold',
   summary: 'Show whether all payments are on hold',
+  duties: ['treasury'],
   answer: paymentHold,
   read: async ({ store }) => ({ hold: await findPaymentHold(store) }),
 });

@@ -115,6 +115,7 @@ function viewOf(one: Batch): Answer<typeof batch> {
 const showRoute = show('GET /payment-orders/{id}/batches', {
   id: 'showBatches',
   summary: 'Show the batches of all payment lists of an order',
+  duties: ['approval', 'treasury'],
   ids: { id: noSuchOrder },
   answer: batches,
   read: ({ store }, { path }) => showBatches(store, path.id),
@@ -125,6 +126,7 @@ const downloadRoute = download('GET /payment-orders/{id}/bank-files', {
   summary: 'Download the bank file of a batch, or all as a ZIP; each download is recorded in the audit log',
   role: 'clerk',
   orRoles: ['cashier'],
+  duties: ['treasury'],
   ids: { id: noSuchOrder },
   filters: {
     batchNo: filter.id('Default: a ZIP of all batches that are not withdrawn.'),
@@ -217,6 +219,7 @@ const zipRoute = download('GET /bank-files', {
     'Download batches of any orders as one ZIP, in folders by paying account; each download is recorded in the audit log',
   role: 'clerk',
   orRoles: ['cashier'],
+  duties: ['treasury'],
   filters: {
     batches: filter.text('Required. Each is an order’s id and a batch’s number, as in 12-1,12-2.'),
     ...DOWNLOAD_CONFIRMATIONS,
@@ -305,7 +308,7 @@ const withdrawal = z.strictObject({ reason: fields.reason, despiteStatement });
 function changeRoute(
   address: `POST /payment-orders/{id}/batches/{batchNo}/${'rewrite' | 'withdraw' | 'release'}`,
   change: (store: Store, change: BatchChange) => Promise<void>,
-  described: Pick<Route, 'id' | 'summary'>,
+  described: Pick<Route, 'id' | 'summary' | 'duties'>,
 ) {
   return command(address, {
     ...described,
@@ -339,9 +342,11 @@ export const BATCH_ROUTES = [
   changeRoute('POST /payment-orders/{id}/batches/{batchNo}/withdraw', withdrawBatch, {
     id: 'withdrawBatch',
     summary: 'State that the bank has not paid a batch',
+    duties: ['treasury'],
   }),
   changeRoute('POST /payment-orders/{id}/batches/{batchNo}/release', releaseBatch, {
     id: 'releaseBatch',
     summary: 'Release the bills without a bank result from a batch that another person has withdrawn',
+    duties: ['approval'],
   }),
 ] as const;

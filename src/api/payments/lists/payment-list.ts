@@ -56,6 +56,7 @@ const makeRoute = command('POST /payment-orders/{id}/payment-list', {
   summary: 'Make the payment list of an approved order, and mark the order as sent to the bank',
   role: 'clerk',
   orRoles: ['cashier'],
+  duties: ['treasury'],
   status: 201,
   ids: { id: noSuchOrder },
   body: z.strictObject({
@@ -94,6 +95,7 @@ const previewRoute = show('GET /payment-orders/{id}/list-preview', {
   id: 'showListPreview',
   summary:
     'Show what the payment list of an order would pay if it were made now, and what it would leave out',
+  duties: ['treasury'],
   takesLong: true,
   ids: { id: noSuchOrder },
   answer: namedSchema(
@@ -139,6 +141,7 @@ const previewRoute = show('GET /payment-orders/{id}/list-preview', {
 const downloadRoute = download('GET /payment-orders/{id}/payment-list', {
   id: 'downloadPaymentList',
   summary: 'Download the payment list of an order; each download is recorded in the audit log',
+  duties: ['treasury'],
   ids: { id: noSuchOrder },
   filters: {
     format: filter.oneOf(Object.keys(EXPORT_TYPES) as [ExportFormat], 'Default: xlsx.'),
@@ -166,6 +169,7 @@ const withdrawRoute = command('POST /payment-orders/{id}/payment-list/withdrawal
   id: 'withdrawPaymentList',
   summary: 'State that the bank has not paid the list, so that another person can revise or void the order',
   role: 'clerk',
+  duties: ['treasury'],
   needsReason: true,
   ids: { id: noSuchOrder },
   body: z.strictObject({ paymentOrderVersionId: fields.id, reason: fields.reason, despiteStatement }),

@@ -75,6 +75,7 @@ const orderBill = namedSchema(
 export const orderBillsRoute = list('GET /payment-orders/{id}/bills', {
   id: 'listOrderBills',
   summary: 'List the bills of a payment order',
+  duties: ['platform', 'approval', 'treasury'],
   ids: { id: noSuchOrder },
   filters: {
     paymentOrderVersionId: filter.id('The version of the order. Default: the published version.'),

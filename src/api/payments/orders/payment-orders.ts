@@ -149,6 +149,7 @@ const order = namedSchema(
 const listRoute = list('GET /payment-orders', {
   id: 'listOrders',
   summary: 'List payment orders',
+  duties: ['platform', 'approval', 'treasury'],
   filters: {
     partnerOrgId: filter.partnerOrgId,
     projectCompanyId: filter.id('Only orders whose published version has bills of this project company.'),
@@ -193,6 +194,7 @@ const listRoute = list('GET /payment-orders', {
 const showRoute = show('GET /payment-orders/{id}', {
   id: 'showOrder',
   summary: 'Show a payment order with its versions',
+  duties: ['platform', 'approval', 'treasury'],
   ids: { id: noSuchOrder },
   answer: order,
   read: ({ store }, { path, language, operator }) => showOrder(store, path.id, language, operator.name),
@@ -202,6 +204,7 @@ const voidRoute = command('POST /payment-orders/{id}/void', {
   id: 'voidOrder',
   summary: 'Void an unpaid payment order',
   role: 'clerk',
+  duties: ['platform'],
   needsReason: true,
   ids: { id: noSuchOrder },
   body: reasonBody,

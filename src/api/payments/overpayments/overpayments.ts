@@ -112,6 +112,7 @@ const settlement = namedSchema(
 const listSettlementsRoute = list('GET /overpayment-settlements', {
   id: 'listOverpaymentSettlements',
   summary: 'List the settlements of overpayments',
+  duties: ['approval'],
   filters: {
     partnerOrgId: filter.partnerOrgId,
     stationId: filter.id('Only for this station mapping.'),
@@ -182,6 +183,7 @@ const approveRoute = command('POST /overpayment-settlements/{id}/approve', {
   id: 'approveOverpaymentSettlement',
   summary: 'Approve and book a settlement that somebody else asked for; the admin token cannot',
   role: 'clerk',
+  duties: ['approval'],
   ids: { id: noSuchSettlement },
   body: z.strictObject({
     reason: fields.reason.optional(),
@@ -200,6 +202,7 @@ const rejectRoute = command('POST /overpayment-settlements/{id}/reject', {
   id: 'rejectOverpaymentSettlement',
   summary: 'Reject or withdraw a settlement that is awaiting approval',
   role: 'clerk',
+  duties: ['approval'],
   ids: { id: noSuchSettlement },
   body: z.strictObject({ reason: fields.reason }),
   answer: settlement,

@@ -28,6 +28,7 @@ const version = { paymentOrderId: id, paymentOrderVersionId: id };
 export const auditResultRoute = command('POST /payment-orders/{id}/audit-results', {
   id: 'takeAuditResult',
   summary: 'Approve or reject a payment order',
+  duties: ['approval'],
   takesLong: true,
   role: 'clerk',
   ids: { id: noSuchOrder },
@@ -172,6 +173,7 @@ export const paymentResultsRoute = command('POST /payment-orders/{id}/payment-re
   id: 'takePaymentResults',
   summary: 'Record payment results; for a result that stays open for a clerk, the response has `waits`',
   role: 'clerk',
+  duties: ['treasury'],
   ids: { id: noSuchOrder },
   body: paymentResultsBody,
   answer: namedSchema('PaymentAnswers', z.strictObject({ ...version, results: z.array(z.looseObject({})) })),

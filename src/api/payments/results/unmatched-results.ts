@@ -114,6 +114,7 @@ const FILTERS = {
 const listResults = list('GET /unmatched-results', {
   id: 'listUnmatchedResults',
   summary: 'List bank results that did not match the books',
+  duties: ['treasury'],
   filters: {
     status: filter.oneOf(UNMATCHED_STATUSES, 'Only results in this status.'),
     ...FILTERS,
@@ -165,6 +166,7 @@ const listResults = list('GET /unmatched-results', {
 const listAllBankResults = list('GET /payment-reports', {
   id: 'listPaymentReports',
   summary: 'List all bank results (payments, failures and returns), each with its status',
+  duties: ['treasury'],
   filters: { status: filter.oneOf(BANK_RESULT_STATUSES, 'Only bank results in this status.'), ...FILTERS },
   item: namedSchema(
     'PaymentReport',

@@ -139,6 +139,7 @@ const session = namedSchema('PaymentSessionDetail', z.strictObject(sessionDetail
 const listRoute = list('GET /payment-sessions', {
   id: 'listSessions',
   summary: 'List selection sessions',
+  duties: ['platform'],
   filters: {
     partnerOrgId: filter.partnerOrgId,
     status: filter.oneOf(SESSION_STATUSES, 'Only sessions in this status.'),
@@ -183,6 +184,7 @@ const payableMonthsRoute = show('GET /partners/{partnerOrgId}/payable-months', {
 const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
   id: 'showDuePayment',
   summary: 'Show what an order of all due bills of a partner would pay, and what it would leave out',
+  duties: ['platform'],
   takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   answer: namedSchema(
@@ -223,6 +225,7 @@ const dueRoute = show('GET /partners/{partnerOrgId}/due-payment', {
 const payDueRoute = command('POST /partners/{partnerOrgId}/due-payment', {
   id: 'payDue',
   summary: 'Submit an order of all due bills of a partner, if they have not changed since the preview',
+  duties: ['platform'],
   takesLong: true,
   role: 'clerk',
   status: 202,
@@ -247,6 +250,7 @@ const openRoute = command('POST /payment-sessions', {
   id: 'openSession',
   summary: 'Open a selection session',
   role: 'clerk',
+  duties: ['platform'],
   status: 201,
   body: z.strictObject({
     mode: z.enum(SESSION_MODES).default('NEW'),
@@ -297,6 +301,7 @@ function creatorOf({ name }: Operator, requestedCreator: string | undefined): st
 const showRoute = show('GET /payment-sessions/{id}', {
   id: 'showSession',
   summary: 'Show a selection session',
+  duties: ['platform'],
   ids: { id: noSuchSession },
   answer: session,
   read: (context, { path }) => showSession(context, path.id),
@@ -310,6 +315,7 @@ const change = z.enum(SELECTION_CHANGES).default('REPLACE').meta({
 const selectRoute = command('POST /payment-sessions/{id}/bills', {
   id: 'selectBills',
   summary: 'Select bills by month, station or id, or select the bills of the order that is being revised',
+  duties: ['platform'],
   takesLong: true,
   role: 'clerk',
   ids: { id: noSuchSession },
@@ -354,6 +360,7 @@ const selectRoute = command('POST /payment-sessions/{id}/bills', {
 const submitRoute = command('POST /payment-sessions/{id}/submit', {
   id: 'submitSession',
   summary: 'Submit a session: build and publish the payment order',
+  duties: ['platform'],
   takesLong: true,
   role: 'clerk',
   status: 202,
@@ -383,6 +390,7 @@ const cancelRoute = command('POST /payment-sessions/{id}/cancel', {
   id: 'cancelSession',
   summary: 'Cancel a selection session',
   role: 'clerk',
+  duties: ['platform'],
   ids: { id: noSuchSession },
   body: reasonBody,
   answer: session,

@@ -53,6 +53,7 @@ const candidateFilters = { billYearMonth: filter.billYearMonth, stationSelection
 export const listCandidatesRoute = list('GET /payment-sessions/{id}/candidates', {
   id: 'listPaymentCandidates',
   summary: 'List the bills that a session can select, and why the others cannot be selected',
+  duties: ['platform'],
   ids: { id: noSuchSession },
   filters: {
     ...candidateFilters,

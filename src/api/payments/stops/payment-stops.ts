@@ -17,6 +17,7 @@ import { notFound as noSuchStation } from '../../stations/stations.ts';
 const listRoute = list('GET /payment-stops', {
   id: 'listPaymentStops',
   summary: 'List the stations whose payments are stopped',
+  duties: ['approval'],
   filters: { platformStationId: billFilters.platformStationId, stationSelection: filter.stationSelection },
   item: namedSchema(
     'PaymentStop',
