@@ -18,6 +18,7 @@ import { list } from '../route.ts';
 export const listAudit = list('GET /operations', {
   id: 'listOperations',
   summary: 'List the entries of the audit log',
+  publicIn: 'other',
   filters: {
     actor: filter.text('Only changes by this person.'),
     action: filter.text('Only this action.'),

@@ -45,6 +45,7 @@ async function readStatus(
 const showStatus = show('GET /backup-status', {
   id: 'showBackupStatus',
   summary: 'Show the latest backup, and whether the generated key was saved',
+  publicIn: 'control-plane',
   answer: backupStatus,
   read: readStatus,
 });

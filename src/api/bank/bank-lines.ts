@@ -167,6 +167,7 @@ const add = command('POST /bank-rules', {
   id: 'addBankRule',
   summary: 'Mark present and future bank statement lines that contain a phrase as other business',
   role: 'clerk',
+  publicIn: 'other',
   status: 201,
   body: z.strictObject({
     accountId: id,

@@ -250,6 +250,7 @@ async function inTurn(
 const showSheet = list('GET /reconciliation', {
   id: 'showReconciliation',
   summary: 'Show the reconciliation of an account and month: its figures, then each unreconciled item',
+  publicIn: 'other',
   filters: {
     accountId: filter.id('The paying account. Default: the first.'),
     month: filter.month('Default: the current month.'),
@@ -315,6 +316,7 @@ const signOff = command('POST /reconciliation/sign-offs', {
   id: 'signOffMonth',
   summary: 'Sign off the month of a paying account; unreconciled items need a reason',
   role: 'clerk',
+  publicIn: 'other',
   body: z.strictObject({
     accountId: id,
     month: z.string().regex(MONTH_PATTERN),
@@ -345,6 +347,7 @@ const changeRule = command('PUT /sign-off-rule', {
   id: 'changeSignOffRule',
   summary: 'Turn on or off the rule that a month is signed off by a clerk least involved in its payments',
   role: 'admin',
+  publicIn: 'other',
   needsReason: true,
   body: reasonBody.extend({ needsOtherPerson: z.boolean() }),
   answer: signOffRule,

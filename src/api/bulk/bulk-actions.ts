@@ -126,6 +126,7 @@ const showOne = show('GET /bulk-actions/{id}', {
   id: 'showBulkAction',
   summary: 'Show a bulk action with its progress in items and amounts',
   duties: ['platform'],
+  publicIn: 'control-plane',
   ids: { id: noSuchAction },
   answer: bulkAction,
   read: ({ store }, { path, language }) => viewAction(store, path.id, language),
@@ -135,6 +136,7 @@ const listAllItems = list('GET /bulk-actions/{id}/items', {
   id: 'listBulkActionItems',
   summary: 'List the items of a bulk action with their results',
   duties: ['platform'],
+  publicIn: 'control-plane',
   ids: { id: noSuchAction },
   filters: {
     state: filter.oneOf(ITEM_STATES, 'Only items in this state.'),

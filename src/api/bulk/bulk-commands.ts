@@ -101,6 +101,7 @@ const previewInSteps = command('POST /bulk-verifications/steps', {
   summary:
     'Preview the verification of a large month in short requests: begin with filters, then pass each cursor',
   role: 'clerk',
+  publicIn: 'other',
   body: z.union([
     z.strictObject({ chosenBy: filterBodySchema(VERIFICATION_CHOICES), limit: stepLimit }),
     z.strictObject({ cursor: z.string().max(100), limit: stepLimit }),
@@ -165,6 +166,7 @@ const previewRetry = command('POST /bulk-retries', {
   id: 'previewBulkRetry',
   summary: 'Preview the retry of failed work, selected by push, partner, station or reason',
   role: 'operator',
+  publicIn: 'control-plane',
   status: 201,
   body: filterBodySchema(FAILED_WORK_FILTERS),
   answer: bulkAction,
@@ -182,6 +184,7 @@ const startRetry = command('POST /bulk-retries/{id}/start', {
   id: 'startBulkRetry',
   summary: 'Retry the items of a preview, with one reason for all',
   role: 'operator',
+  publicIn: 'control-plane',
   status: 202,
   body: z.strictObject({ reason: reasonForAudit }),
   ...starting('RETRY'),
@@ -191,6 +194,7 @@ const stopRetry = command('POST /bulk-retries/{id}/stop', {
   id: 'stopBulkRetry',
   summary: 'Stop a bulk retry; tasks that were already retried continue',
   role: 'operator',
+  publicIn: 'control-plane',
   ...steering('RETRY', stopTask),
 });
 
@@ -198,6 +202,7 @@ const resumeRetry = command('POST /bulk-retries/{id}/resume', {
   id: 'resumeBulkRetry',
   summary: 'Resume a bulk retry where it stopped',
   role: 'operator',
+  publicIn: 'control-plane',
   ...steering('RETRY', resumeBulkAction),
 });
 

@@ -84,6 +84,7 @@ const ORIGIN = column('origin', 'Receiver', '接收方');
 const listAll = list('GET /callbacks', {
   id: 'listCallbacks',
   summary: 'List the callbacks, newest first',
+  publicIn: 'other',
   pageName: 'Callbacks',
   item: callback,
   file: {
@@ -107,6 +108,7 @@ const create = command('POST /callbacks', {
   id: 'createCallback',
   summary: 'Send the events of a partner, or the company’s, to an address',
   role: 'admin',
+  publicIn: 'other',
   status: 201,
   body: z.strictObject({
     partnerOrgId: fields.id.nullable().meta({ description: 'Null: the company’s events.' }),
@@ -132,6 +134,7 @@ const change = command('PUT /callbacks/{id}', {
   id: 'changeCallback',
   summary: 'Change the address of a callback; its secret and its deliveries stay',
   role: 'admin',
+  publicIn: 'other',
   ids: { id: noSuchCallback },
   body: z.strictObject({ url, reason: reasonForAudit.optional() }),
   answer: callback,
@@ -147,6 +150,7 @@ const remove = command('DELETE /callbacks/{id}', {
   id: 'deleteCallback',
   summary: 'Delete a callback; its waiting deliveries are not sent',
   role: 'admin',
+  publicIn: 'other',
   ids: { id: noSuchCallback },
   body: reasonBody,
   answer: callback,
@@ -158,6 +162,7 @@ const test = command('POST /callbacks/{id}/test', {
   id: 'testCallback',
   summary: 'Send a test event to a callback, and wait for the response',
   role: 'admin',
+  publicIn: 'other',
   ids: { id: noSuchCallback },
   answer: namedSchema('CallbackTest', z.strictObject({ isDelivered: z.boolean(), answer })),
   run: (context, _body, { path }) => testCallback(context.store, settingsOf(context), path.id),
@@ -167,6 +172,7 @@ const replayAll = command('POST /callbacks/{id}/replay', {
   id: 'replayCallback',
   summary: 'Send all pending and failed deliveries of a callback now',
   role: 'admin',
+  publicIn: 'other',
   ids: { id: noSuchCallback },
   body: reasonBody,
   answer: namedSchema('CallbackReplay', z.strictObject({ deliveries: count })),
@@ -178,6 +184,7 @@ const replayAll = command('POST /callbacks/{id}/replay', {
 const listAllDeliveries = list('GET /callback-deliveries', {
   id: 'listCallbackDeliveries',
   summary: 'List the deliveries of events to callbacks, newest first',
+  publicIn: 'other',
   filters: {
     callbackId: filter.id('Only deliveries to this callback.'),
     state: filter.oneOf(DELIVERY_STATES, 'Only deliveries in this state.'),
@@ -208,6 +215,7 @@ const replayOne = command('POST /callback-deliveries/{id}/replay', {
   id: 'replayCallbackDelivery',
   summary: 'Send an event to its callback again',
   role: 'admin',
+  publicIn: 'other',
   ids: { id: noSuchDelivery },
   body: reasonBody,
   answer: delivery,

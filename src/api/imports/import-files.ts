@@ -34,6 +34,7 @@ const refusedRows = download('GET /imports/{id}/refused-rows', {
   id: 'downloadRefusedRows',
   summary:
     'Download the refused rows with their reasons, to correct and upload them again; unread columns and accounts are masked unless the caller is a clerk',
+  publicIn: 'other',
   filters: FILE_FILTERS,
   async send({ store }, call, { format, lang }) {
     const language = lang ?? call.language;
@@ -74,6 +75,7 @@ const uploadedFile = download('GET /imports/{id}/file', {
   id: 'downloadImportFile',
   summary:
     'Download the file as it was uploaded; if it has unread parts or account numbers, only clerks get it unmasked',
+  publicIn: 'other',
   async send({ store }, call) {
     const stored = await getImport(store, call.path.id);
     requireFile(stored);
@@ -137,6 +139,7 @@ const removeFile = command('POST /imports/{id}/file/removal', {
   id: 'removeImportFile',
   summary: 'Remove the stored file of an import permanently; its totals and receipts stay',
   role: 'admin',
+  publicIn: 'other',
   needsReason: true,
   ids: { id: noSuchImport },
   body: reasonBody,

@@ -103,6 +103,7 @@ const listKinds = show('GET /import-kinds', {
 const template = download('GET /import-kinds/{kind}/template', {
   id: 'downloadImportTemplate',
   summary: 'Download an empty table with the headings of a kind; required columns have a star',
+  publicIn: 'other',
   filters: { ...FILE_FILTERS, dateCells: filter.dateCells, ...BASIS_FILTER },
   async send(_engine, call, { format, lang, paymentBasis }) {
     const language = lang ?? call.language;

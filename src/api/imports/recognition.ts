@@ -27,6 +27,7 @@ export const recogniseImport = upload('POST /import-recognitions', {
   ...BEFORE_START,
   id: 'recogniseImport',
   summary: 'Detect a file’s kind of import, and its partner or order; nothing is stored',
+  publicIn: 'other',
   filters: {
     kind: filter.oneOf(IMPORT_KINDS, 'The kind, if a person has chosen it.'),
     expected: filter.oneOf(['bills'], 'The kind to assume, unless the file suggests another one.'),

@@ -17,6 +17,7 @@ const undo = command('POST /imports/{id}/undo', {
   id: 'undoImport',
   summary:
     'Preview the undo of an import; the response is a new import, which changes nothing until it is started with a reason',
+  publicIn: 'other',
   status: 202,
   answer: fileImport,
   async run({ store }, _body, call) {
@@ -30,6 +31,7 @@ const stop = command('POST /imports/{id}/stop', {
   ...BY_KIND,
   id: 'stopImport',
   summary: 'Stop a running import after its current step; written rows stay',
+  publicIn: 'other',
   status: 202,
   answer: fileImport,
   run: (engine, _body, call) =>
@@ -40,6 +42,7 @@ const resume = command('POST /imports/{id}/resume', {
   ...BY_KIND,
   id: 'resumeImport',
   summary: 'Resume a stopped import',
+  publicIn: 'other',
   status: 202,
   answer: fileImport,
   run: (engine, _body, call) =>

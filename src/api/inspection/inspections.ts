@@ -108,6 +108,7 @@ export const inspectNow = command('POST /inspections', {
   summary:
     'Run a consistency check now; it does not change any data. With `Prefer: respond-async` the response comes at once (202)',
   role: 'operator',
+  publicIn: 'control-plane',
   status: 201,
   needs: 'inspection',
   answer: inspection,
@@ -127,6 +128,7 @@ export const inspectNow = command('POST /inspections', {
 export const showInspection = show('GET /inspections/{runId}', {
   id: 'showInspection',
   summary: 'Show a consistency check with the result of each rule',
+  publicIn: 'control-plane',
   needs: 'inspection',
   ids: { runId: noSuchRun },
   answer: inspection,
@@ -138,6 +140,7 @@ export const showInspection = show('GET /inspections/{runId}', {
 export const listRunFindings = list('GET /findings', {
   id: 'listFindings',
   summary: 'List the findings of a consistency check',
+  publicIn: 'control-plane',
   needs: 'inspection',
   filters: {
     runId: filter.id('Only findings of this consistency check. Default: the latest.'),

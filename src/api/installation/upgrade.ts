@@ -26,6 +26,7 @@ export const upgrade = namedSchema(
 export const showUpgrade = show('GET /upgrade', {
   id: 'showUpgrade',
   summary: 'Show whether an older release still works, and whether the owners’ accounts are recalculated',
+  publicIn: 'control-plane',
   answer: upgrade,
   async read({ store }): Promise<z.infer<typeof upgrade>> {
     const { newest, older, shutOutAt } = await readReleasesAtWork(store);

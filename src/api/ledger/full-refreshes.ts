@@ -15,6 +15,7 @@ export const fullRefreshRoute = command('POST /full-refreshes', {
   id: 'requestFullRefresh',
   summary: 'Refresh the accounts of a partner for all months',
   role: 'operator',
+  publicIn: 'control-plane',
   status: 202,
   body: z.strictObject({
     partnerOrgId: fields.id,

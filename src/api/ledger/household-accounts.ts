@@ -14,6 +14,7 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
   id: 'listHouseholdAccounts',
   summary:
     'List the accounts of households: our rent up to the cut-off month, deductions, paid amount and withheld rent',
+  publicIn: 'other',
   filters: {
     partnerOrgId: filter.partnerOrgId,
     projectCompanyId: filter.projectCompanyId,

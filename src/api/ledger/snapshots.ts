@@ -37,6 +37,7 @@ import {
 export const listSnapshotsRoute = list('GET /snapshots', {
   id: 'listSnapshots',
   summary: 'List the snapshots from which bills are selected for payment, newest month first',
+  publicIn: 'control-plane',
   filters: { ...billFilters, paymentStatus: partnerBillFilters.paymentStatus },
   item: namedSchema(
     'Snapshot',
@@ -98,6 +99,7 @@ export const createSnapshotsRoute = command('POST /snapshots', {
   id: 'createSnapshots',
   summary: 'Create missing bill snapshots',
   role: 'clerk',
+  publicIn: 'control-plane',
   status: 202,
   body: z.strictObject({ partnerOrgId: fields.id, months: fields.months, mode: z.literal('CREATE') }),
   answer: namedSchema(

@@ -15,6 +15,7 @@ import { list } from '../route.ts';
 export const listCompanyMonths = list('GET /project-company-months', {
   id: 'listCompanyMonths',
   summary: 'List the months of project companies, newest first',
+  publicIn: 'other',
   filters: {
     projectCompanyId: filter.projectCompanyId,
     billYearMonth: filter.billYearMonth,

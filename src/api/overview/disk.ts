@@ -16,6 +16,7 @@ const disk = namedSchema(
 export const showDisk = show('GET /disk', {
   id: 'showDisk',
   summary: 'Show the free disk space',
+  publicIn: 'control-plane',
   answer: disk,
   read: async ({ readDisk }) => {
     const space = readDisk?.() ?? null;

@@ -64,6 +64,7 @@ export const uncountedMonths = z.array(month).meta({
 export const showInbox = show('GET /inbox', {
   id: 'showInbox',
   summary: 'Show everything that waits for a person',
+  publicIn: 'other',
   takesLong: true,
   answer: namedSchema('Inbox', z.strictObject({ lines: inboxLines, uncountedMonths })),
   async read({ store }, { operator }) {

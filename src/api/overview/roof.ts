@@ -84,6 +84,7 @@ const total = z.strictObject({
 export const showRoof = show('GET /own-stations/{id}/overview', {
   id: 'showRoof',
   summary: 'Show the periods of one of our stations, its bank transfers, and their totals by owner and year',
+  publicIn: 'other',
   ids: { id: notFound },
   answer: namedSchema(
     'Roof',

@@ -68,6 +68,7 @@ const station = namedSchema(
 export const showStationMonths = show('GET /stations/{stationId}/months', {
   id: 'showStationMonths',
   summary: 'Show twelve months of a station with outcome, bills and payments',
+  publicIn: 'other',
   ids: { stationId: noSuchStation },
   filters: {
     to: filter.month(

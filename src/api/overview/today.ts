@@ -162,6 +162,7 @@ const today = namedSchema(
 export const showToday = show('GET /today', {
   id: 'showToday',
   summary: 'Show the month in bills and amounts, and what needs attention',
+  publicIn: 'other',
   takesLong: true,
   filters: { month: monthOrLatest },
   answer: today,

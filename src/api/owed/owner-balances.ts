@@ -50,6 +50,7 @@ const dueFields = {
 const showSums = show('GET /owner-balance-sums', {
   id: 'showOwnerBalanceSums',
   summary: 'Show the rent that we owe: in total, and by reason, ageing bucket, partner and paying account',
+  publicIn: 'other',
   filters: { ...SCOPE, withMonths: filter.flag('True: the response has `byMonth`.') },
   answer: namedSchema(
     'OwnerBalanceSums',
@@ -129,6 +130,7 @@ const showSums = show('GET /owner-balance-sums', {
 const listBalances = list('GET /owner-balances', {
   id: 'listOwnerBalances',
   summary: 'List the owners whose accounts have an open item that matches all filters',
+  publicIn: 'other',
   filters: {
     ...SCOPE,
     direction: filter.oneOf(

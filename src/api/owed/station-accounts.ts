@@ -73,6 +73,7 @@ const account = namedSchema(
 export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
   id: 'showStationAccounts',
   summary: 'Show the account of each owner of one of our stations, and the decisions that are possible',
+  publicIn: 'other',
   ids: { id: notFound },
   answer: namedSchema(
     'StationAccounts',

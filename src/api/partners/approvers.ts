@@ -38,6 +38,7 @@ const nameRoute = command('PUT /partners/{partnerOrgId}/approvers', {
   id: 'nameApprovers',
   summary: 'Name the approvers of a partner, also for its waiting orders',
   role: 'admin',
+  publicIn: 'other',
   ids: { partnerOrgId: noSuchPartner },
   body: z.strictObject({
     approvers: z

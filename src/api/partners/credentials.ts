@@ -69,6 +69,7 @@ const create = command('POST /partners/{partnerOrgId}/credentials', {
   id: 'createCredential',
   summary: 'Create an API key, with `signing` also a signing secret; both are shown only once',
   role: 'admin',
+  publicIn: 'other',
   status: 201,
   ids: { partnerOrgId: noSuchPartner },
   body: z.strictObject({
@@ -97,6 +98,7 @@ const setSigning = command('POST /partners/{partnerOrgId}/credentials/{id}/signi
   id: 'changeSigning',
   summary: 'Make signed requests optional or required for a key',
   role: 'admin',
+  publicIn: 'other',
   body: z.strictObject({ signing: z.enum(['OPTIONAL', 'REQUIRED']) }),
   answer: credential,
   run: async ({ store }, { signing }, call) =>
@@ -107,6 +109,7 @@ const revoke = command('POST /partners/{partnerOrgId}/credentials/{id}/revoke', 
   id: 'revokeCredential',
   summary: 'Revoke an API key immediately and permanently',
   role: 'admin',
+  publicIn: 'other',
   body: reasonBody,
   answer: credential,
   run: async ({ store }, { reason = null }, call) =>

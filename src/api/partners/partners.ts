@@ -187,6 +187,7 @@ const create = command('POST /partners', {
   id: 'createPartner',
   summary: 'Create a partner',
   role: 'admin',
+  publicIn: 'other',
   status: 201,
   body: z.strictObject({
     partnerOrgId: positiveId.optional().meta({ description: 'If it is left out, an id is generated.' }),
@@ -239,6 +240,7 @@ const change = command('PUT /partners/{partnerOrgId}', {
   id: 'changePartner',
   summary: 'Change a partner: pause, limits, payment flow, tolerance, terms for verdicts',
   role: 'admin',
+  publicIn: 'other',
   takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   body: z
@@ -338,6 +340,7 @@ const basisChange = show('GET /partners/{partnerOrgId}/basis-change', {
 const flowChange = show('GET /partners/{partnerOrgId}/flow-change', {
   id: 'previewFlowChange',
   summary: 'Show the unpaid rent that a change of who pays the households would affect',
+  publicIn: 'other',
   takesLong: true,
   ids: { partnerOrgId: noSuchPartner },
   filters: {
@@ -373,6 +376,7 @@ const pausePartner = command('POST /partners/{partnerOrgId}/pause', {
   id: 'pausePartner',
   summary: 'Pause a partner: its pushes are accepted, and wait',
   role: 'operator',
+  publicIn: 'control-plane',
   needsReason: true,
   body: reasonBody,
   answer: partner,
@@ -384,6 +388,7 @@ const resumePartner = command('POST /partners/{partnerOrgId}/resume', {
   id: 'resumePartner',
   summary: 'Resume a partner',
   role: 'operator',
+  publicIn: 'control-plane',
   body: reasonBody,
   answer: partner,
   run: (engine, { reason }, call) =>

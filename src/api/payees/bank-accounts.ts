@@ -202,6 +202,7 @@ const enterPayingAccount = command('POST /project-companies/{id}/paying-accounts
   summary:
     'Enter a paying account, which another person must approve; returns 200 if it equals the version in force',
   role: 'clerk',
+  publicIn: 'other',
   status: 201,
   ids: { id: noSuchCompany },
   body: accountBody.omit({ province: true, city: true }).extend({ customerNo: written.nullish() }),

@@ -63,6 +63,7 @@ export const answerIgnoredFields = command('POST /pushes/{pushId}/field-answers'
   summary:
     'Say whether ignored fields of a push affect the amount; the answers hold for all pushes of its partner',
   role: 'clerk',
+  publicIn: 'other',
   takesLong: true,
   ids: { pushId: noSuchPush },
   body: z.strictObject({

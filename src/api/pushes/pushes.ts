@@ -81,6 +81,7 @@ export const listAnyPushesRoute = list('GET /pushes', {
   id: 'listAnyPushes',
   summary: 'List pushes of all partners, newest first',
   duties: ['platform'],
+  publicIn: 'control-plane',
   filters: {
     partnerOrgId: filter.partnerOrgId,
     month: filter.month('Only pushes with bills of this month.'),
@@ -155,6 +156,7 @@ export const listAnyPushesRoute = list('GET /pushes', {
 export const showPush = show('GET /pushes/{pushId}', {
   id: 'showPush',
   summary: 'Show the state of a push in rows and amounts',
+  publicIn: 'control-plane',
   ids: { pushId: noSuchPush },
   answer: namedSchema(
     'Push',
@@ -189,6 +191,7 @@ export const showPush = show('GET /pushes/{pushId}', {
 export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
   id: 'listPushRows',
   summary: 'List the bills of a push with state, reason and remedy',
+  publicIn: 'control-plane',
   ids: { pushId: noSuchPush },
   filters: {
     place: filter.oneOf(PLACE_NAMES, 'Only rows with this processing status.'),

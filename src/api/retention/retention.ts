@@ -27,6 +27,7 @@ const pausedRetention = namedSchema('PausedRetention', z.strictObject({ paused: 
 const showRetention = show('GET /retention', {
   id: 'showRetention',
   summary: 'Show whether the removal of old data is running',
+  publicIn: 'control-plane',
   answer: retention,
   async read({ store }) {
     // A job that was never paused or resumed has no stored state.
@@ -44,6 +45,7 @@ const pauseRetention = command('POST /retention/pause', {
   id: 'pauseRetention',
   summary: 'Pause the removal of old data',
   role: 'operator',
+  publicIn: 'control-plane',
   needsReason: true,
   body: reasonBody,
   answer: pausedRetention,
@@ -57,6 +59,7 @@ const resumeRetention = command('POST /retention/resume', {
   id: 'resumeRetention',
   summary: 'Resume the removal of old data',
   role: 'operator',
+  publicIn: 'control-plane',
   body: reasonBody,
   answer: pausedRetention,
   async run({ store }, { reason }, call) {

@@ -51,6 +51,7 @@ const FIGURE_COLUMNS = FIGURES.map((name) =>
 const listStatements = list('GET /statements', {
   id: 'listStatements',
   summary: 'List the monthly statements of one month, for each partner or each project company',
+  publicIn: 'other',
   filters: {
     ...SCOPE_FILTERS,
     by: filter.oneOf(

@@ -36,6 +36,7 @@ export const createNote = command('POST /notes', {
   id: 'createNote',
   summary: 'Add a note to a bill month of a station, or to a difference',
   role: 'clerk',
+  publicIn: 'other',
   status: 201,
   body: noteBody,
   answer: namedSchema('WrittenNote', note.extend({ stationId: id, billYearMonth: month })),

@@ -41,6 +41,7 @@ const saveRoute = command('POST /station-selections', {
   id: 'createStationSelection',
   summary: 'Save a list of station numbers as a filter',
   role: 'viewer',
+  publicIn: 'other',
   status: 201,
   body: stationListBody,
   answer: stationList,

@@ -19,6 +19,7 @@ import { STAGE_COLUMN } from './task-view.ts';
 export const listSlots = list('GET /slots', {
   id: 'listSlots',
   summary: 'List processing slots by stage and partner',
+  publicIn: 'control-plane',
   filters: {
     stage: filter.stage,
     partnerOrgId: filter.partnerOrgId,

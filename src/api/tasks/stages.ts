@@ -24,6 +24,7 @@ const stageStates = listOf(
 const listStages = show('GET /stages', {
   id: 'listStages',
   summary: 'List stages and whether they are paused',
+  publicIn: 'control-plane',
   answer: stageStates,
   async read({ store }) {
     const states = new Map((await listStageStates(store)).map((state) => [state.stage, state]));
@@ -42,6 +43,7 @@ const pauseStage = command('POST /stages/{name}/pause', {
   id: 'pauseStage',
   summary: 'Pause a stage',
   role: 'operator',
+  publicIn: 'control-plane',
   needsReason: true,
   body: reasonBody,
   answer: pausedStage,
@@ -53,6 +55,7 @@ const resumeStage = command('POST /stages/{name}/resume', {
   id: 'resumeStage',
   summary: 'Resume a stage',
   role: 'operator',
+  publicIn: 'control-plane',
   body: reasonBody,
   answer: pausedStage,
   run: (engine, { reason }, call) =>

@@ -28,6 +28,7 @@ const OUTCOMES_MAX = 500;
 export const listAllTasks = list('GET /tasks', {
   id: 'listTasks',
   summary: 'List tasks, newest first',
+  publicIn: 'control-plane',
   filters: {
     type: filter.text('Only tasks of this type.'),
     status: filter.oneOf(TASK_STATUSES as [(typeof TASK_STATUSES)[number]], 'Only tasks in this status.'),
@@ -114,6 +115,7 @@ const taskDetail = namedSchema(
 const showTask = show('GET /tasks/{code}', {
   id: 'showTask',
   summary: 'Show a task with data, result and history',
+  publicIn: 'control-plane',
   answer: taskDetail,
   async read({ store }, { path, language }) {
     const task = await getTask(store, path.code);
@@ -148,6 +150,7 @@ const stop = command('POST /tasks/{code}/stop', {
   id: 'stopTask',
   summary: 'Stop a task; a running task stops at its next step',
   role: 'operator',
+  publicIn: 'control-plane',
   answer: steeredTask,
   run: (engine, _body, call) => steer(engine, call, 'STOPPED', stopTask),
 });
@@ -156,6 +159,7 @@ const resume = command('POST /tasks/{code}/resume', {
   id: 'resumeTask',
   summary: 'Resume a stopped task',
   role: 'operator',
+  publicIn: 'control-plane',
   answer: steeredTask,
   run: (engine, _body, call) => steer(engine, call, 'RESUMED', resumeTask),
 });
@@ -164,6 +168,7 @@ const cancel = command('POST /tasks/{code}/cancel', {
   id: 'cancelTask',
   summary: 'Cancel a task permanently; it must not be running',
   role: 'operator',
+  publicIn: 'control-plane',
   needsReason: true,
   body: z.strictObject({ reason: reasonForAudit }),
   answer: steeredTask,

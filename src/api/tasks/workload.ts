@@ -76,6 +76,7 @@ export const showWorkload = show('GET /workload', {
   id: 'showWorkload',
   summary: 'Show which work is running, waiting or paused',
   duties: ['platform'],
+  publicIn: 'control-plane',
   answer: workload,
   async read({ store }) {
     const lanes = await listLaneLoads(store);
@@ -99,6 +100,7 @@ export const showWorkload = show('GET /workload', {
 const listCurrentPauses = show('GET /pauses', {
   id: 'listPauses',
   summary: 'List the stages and partners that are paused now',
+  publicIn: 'control-plane',
   answer: listOf('Pauses', currentPause),
   read: async ({ store }) => ({ items: await listPauses(store, ALL_PARTNERS), nextCursor: null }),
 });
@@ -108,6 +110,7 @@ export const liveWorker = z.strictObject({ name: text, release: text, stages: z.
 export const showWorkers = show('GET /workers', {
   id: 'showWorkers',
   summary: 'Show the worker processes that have sent a heartbeat in the last ten seconds',
+  publicIn: 'control-plane',
   needs: 'leases',
   answer: namedSchema('Workers', z.strictObject({ workers: z.array(liveWorker) })),
   async read({ store, leases }) {

@@ -74,6 +74,7 @@ const showSetUp = show('GET /company-login', {
 const listAll = list('GET /identities', {
   id: 'listIdentities',
   summary: 'List the identities that have used single sign-on, newest first',
+  publicIn: 'other',
   pageName: 'Identities',
   filters: { state: z.enum(IDENTITY_STATES).meta({ description: 'Only identities in this state.' }) },
   item: identity,

@@ -52,6 +52,7 @@ const beginHold = command('POST /payment-hold', {
   id: 'holdPayments',
   summary: 'Hold all payments, for example after the restore of a snapshot',
   role: 'admin',
+  publicIn: 'other',
   body: z.strictObject({ reason: reasonForAudit, missingSince: z.iso.datetime({ offset: true }).optional() }),
   answer: paymentHold,
   async run({ store }, { reason, missingSince }, { operator }) {
@@ -68,6 +69,7 @@ const endHold = command('POST /payment-hold/end', {
   id: 'resumePayments',
   summary: 'Confirm that the books have all payments of the bank, and resume payments',
   role: 'admin',
+  publicIn: 'other',
   body: z.strictObject({ reason: reasonForAudit }),
   answer: paymentHold,
   async run({ store }, { reason }, { operator }) {
@@ -107,6 +109,7 @@ const explain = command('POST /payment-hold/explanations', {
   summary:
     'Explain why payments may resume although bank statements do not prove the books, so that another person can resume them',
   role: 'clerk',
+  publicIn: 'other',
   body: z.strictObject({ version: z.string().max(64), reason: reasonForAudit }),
   answer: paymentHold,
   async run({ store }, { version, reason }, call) {
@@ -121,6 +124,7 @@ const showOpenItems = show('GET /payment-hold/open-items', {
   id: 'showHoldItems',
   summary:
     'Show orders without bank results, the number of unknown payments, the evidence from bank statements, and who has access',
+  publicIn: 'other',
   answer: namedSchema(
     'HoldItems',
     z.strictObject({
@@ -145,6 +149,7 @@ const showOpenItems = show('GET /payment-hold/open-items', {
 const listUnknown = list('GET /unknown-payments', {
   id: 'listUnknownPayments',
   summary: 'List the pending bank results of unknown payments, with the bill months that they match',
+  publicIn: 'other',
   filters: { stationSelection: filter.stationSelection },
   item: namedSchema(
     'UnknownPayment',
@@ -198,6 +203,7 @@ const bookUnknown = command('POST /unknown-payments/bookings', {
   summary:
     'While payments are on hold, examine the next 100 unknown payments and book those that match bill months',
   role: 'clerk',
+  publicIn: 'other',
   body: z.strictObject({
     reason: reasonForAudit,
     takesOldest: z

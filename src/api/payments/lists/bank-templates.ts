@@ -96,6 +96,7 @@ const saveRoute = command('PUT /bank-accounts/{id}/template', {
   id: 'saveBankTemplate',
   summary: 'Save the bank template of a paying account; downloaded batches keep their former template',
   role: 'clerk',
+  publicIn: 'other',
   ids: { id: noSuchAccount },
   body: z.strictObject({
     ...layoutFields,

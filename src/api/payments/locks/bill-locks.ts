@@ -23,6 +23,7 @@ const RELEASE_NOTE_LENGTH_MAX = 500;
 export const listLocksRoute = list('GET /locks', {
   id: 'listLocks',
   summary: 'List bill locks, newest first',
+  publicIn: 'control-plane',
   filters: { ...billFilters, lockStatus: filter.oneOf(LOCK_STATUSES, 'Only locks in this status.') },
   item: namedSchema(
     'BillLock',
@@ -92,6 +93,7 @@ const release = namedSchema(
 export const listLockReleasesRoute = show('GET /lock-releases', {
   id: 'listLockReleases',
   summary: 'List the latest released bill locks, with who released them and why',
+  publicIn: 'control-plane',
   filters: {
     orderBillId: filter.id('Only the locks of this bill of a payment order.'),
     platformStationId: billFilters.platformStationId,
@@ -123,6 +125,7 @@ export const releaseLocksRoute = command('POST /lock-releases', {
   id: 'releaseLocks',
   summary: 'Release bill locks',
   role: 'operator',
+  publicIn: 'control-plane',
   needsReason: true,
   status: 202,
   body: lockReleaseBody,

@@ -220,6 +220,7 @@ const handOverRoute = command('POST /payment-orders/{id}/creator', {
   id: 'handOverOrder',
   summary: 'Hand over a payment order to another person',
   role: 'clerk',
+  publicIn: 'other',
   ids: { id: noSuchOrder },
   body: z.strictObject({ creatorUserId: fields.userId }),
   answer: order,

@@ -44,6 +44,7 @@ export const EARLIER_PAYMENT_ROUTES = [
   list('GET /earlier-payments', {
     id: 'listEarlierPayments',
     summary: 'List payments that were made before Rooftally',
+    publicIn: 'other',
     filters: {
       partnerOrgId: filter.partnerOrgId,
       billYearMonth: filter.billYearMonth,

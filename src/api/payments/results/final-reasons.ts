@@ -17,6 +17,7 @@ const finalReason = namedSchema('FinalReason', z.strictObject({ id, bankReason: 
 const showAll = show('GET /final-reasons', {
   id: 'listFinalReasons',
   summary: 'List the failure reasons that clerks have marked as final',
+  publicIn: 'other',
   answer: namedSchema('FinalReasons', z.strictObject({ reasons: z.array(finalReason) })),
   read: async ({ store }) => ({ reasons: await listFinalReasons(store) }),
 });
@@ -25,6 +26,7 @@ const add = command('POST /final-reasons', {
   id: 'addFinalReason',
   summary: 'Mark a failure reason as final, so that later failures with this reason are booked at once',
   role: 'clerk',
+  publicIn: 'other',
   status: 201,
   body: reasonBody.extend({
     bankReason: visibleText(BANK_REASON_LENGTH_MAX).meta({
@@ -40,6 +42,7 @@ const remove = command('DELETE /final-reasons/{id}', {
   id: 'removeFinalReason',
   summary: 'Remove a final failure reason, so that later failures with this reason stay open again',
   role: 'clerk',
+  publicIn: 'other',
   ids: { id: noSuchFinalReason },
   answer: finalReason,
   run: ({ store }, _body, call) => forgetFinalReason(store, call.path.id, authorOf(call)),
