@@ -99,7 +99,7 @@ describe('ledger: numbers in ignored fields', () => {
 
   it('VER-34 RUN-56 while an older release may run, only a push whose bills would wait is put off', async () => {
     const partner = await openPartner();
-    await world.store.change(insertInto(AllowedRelease, { name: '0.6.9' }));
+    await world.store.change(insertInto(AllowedRelease, { name: '0.7.0' }));
     try {
       expect((await partner.accept(withA(FROZEN))).code).to.equal('OLDER_RELEASE_RUNS');
       await partner.push(withA({ colour: 'red' }));

@@ -69,12 +69,12 @@ describe('control: program tokens', () => {
 
   it('USR-26 a limited token is not made while an older release may run, and 0.7.0 would not accept it', async () => {
     const allowed = alias(AllowedRelease);
-    await testStore.store.change(insertInto(AllowedRelease, { name: '0.6.9' }));
+    await testStore.store.change(insertInto(AllowedRelease, { name: '0.7.0' }));
     try {
       expect((await createWith({ duty: 'treasury' })).code).to.equal('OLDER_RELEASE_RUNS');
       expect((await createWith({ roles: ['clerk'] })).state).to.equal('VALID');
     } finally {
-      await testStore.store.change(sql`DELETE FROM ${allowed} WHERE ${allowed.name} = '0.6.9'`);
+      await testStore.store.change(sql`DELETE FROM ${allowed} WHERE ${allowed.name} = '0.7.0'`);
     }
     // That release looks a token up only if it has the usual prefix.
     const { token } = await createWith({ duty: 'treasury' });

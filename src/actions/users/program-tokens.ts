@@ -16,7 +16,6 @@ import {
   type ProgramTokenRow,
   revokeIfLive,
 } from '../../store/users/program-tokens.ts';
-import { RELEASE } from '../../telemetry/release.ts';
 import type { AuditInfo } from './user-accounts.ts';
 
 const TOKEN_BYTES = 32;
@@ -38,7 +37,7 @@ export function createProgramToken(
   const prefix = duty === null ? PROGRAM_TOKEN_PREFIX : LIMITED_TOKEN_PREFIX;
   const token = prefix + randomBytes(TOKEN_BYTES).toString('base64url');
   return store.transaction('create program token', async (tx) => {
-    const refusal = duty === null ? null : await findOlderReleaseRefusal(tx, RELEASE);
+    const refusal = duty === null ? null : await findOlderReleaseRefusal(tx, '0.8.0');
     if (refusal !== null) throw refusal;
     const row = { name, userId, roles, duty, tokenDigest: sha256Hex(token) };
     const created = await getToken(tx, await insertProgramToken(tx, row));

@@ -39,7 +39,6 @@ import { insertPush, takeAcceptNo } from '../../../store/pushes/pushes.ts';
 import type { Store } from '../../../store/store.ts';
 import type { TaskSeed } from '../../../store/tasks/tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
-import { RELEASE } from '../../../telemetry/release.ts';
 import { type AcceptanceResults, listIgnoredFields } from './acceptance-results.ts';
 import { type ReadPush, readStationLine } from './check-rows.ts';
 import { refusalOf } from './receipts.ts';
@@ -141,7 +140,7 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
 
 /** A worker of release 0.7.0 would drop the marks, and verify the bills automatically (RUN-56). */
 async function requireNoOlderWorker(tx: Transaction): Promise<void> {
-  if ((await findOlderReleaseRefusal(tx, RELEASE)) === null) return;
+  if ((await findOlderReleaseRefusal(tx, '0.8.0')) === null) return;
   const what = {
     en: 'During an upgrade, a push with a number in an unknown field is not accepted.',
     zh: '系统升级期间，暂不接收未知字段中含有数字的报送。',
