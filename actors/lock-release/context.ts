@@ -8,6 +8,7 @@ import { type CodedText, codedText } from '../../src/domain/tasks/task-error.ts'
 import { type Failure, TaskFailure } from '../../src/errors/errors.ts';
 import { PaymentOrder, PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import type { ReleaseScope } from '../../src/store/payments/locks/lock-releases.ts';
+import { watchOrder } from '../../src/store/payments/orders/order-changes.ts';
 import { findBatch, type SeenBatch } from '../../src/store/payments/orders/submit-batches.ts';
 import { findSession, type SessionRow } from '../../src/store/payments/selection/sessions.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
@@ -34,6 +35,9 @@ export async function lockContext(tx: Transaction, identity: LockReleaseIdentity
   if (version === null) throw missing(codedText('version', { id: versionId }));
   const order = await tx[way](PaymentOrder, version.paymentOrderId);
   if (order === null) throw missing(codedText('order', { id: version.paymentOrderId }));
+  // Releases that share the order commit one after the other, because each locks the batch row. So the last one sees
+  // that no bill lock is left, and that the order is done (EVT-10).
+  await watchOrder(tx, order.id);
   const session = await findSession(tx, version.sessionId);
   if (session === null) throw missing(codedText('session', { id: version.sessionId }));
   const batch = await findBatch(tx, versionId, 'LOCK_RELEASE');

@@ -127,8 +127,19 @@ describe('events: their causes, and the results of a partner’s bills', () => {
     const { orderNo } = (await world.plane.ask('GET', order)).body;
     const named = { partnerOrgId: roofs.partnerOrgId, paymentOrderId: orderId, orderNo };
     const company = (await world.plane.ask('GET', '/events')).body.items;
+    const changed = (step: string, auditStatus: string | null, versionBuildStatus = 'PUBLISHED') => [
+      'order.changed',
+      {
+        ...{ ...named, step, auditStatus },
+        paymentOrderVersionId: versionBuildStatus === 'PUBLISHED' ? paymentOrderVersionId : null,
+        newestVersion: { paymentOrderVersionId, versionBuildStatus },
+      },
+    ];
     expect(company.map(({ type, data }) => [type, data])).to.deep.equal([
+      ...['BUILDING', 'BUILT', 'PUBLISHED'].map((status) => changed('SUBMIT', null, status)),
       ['order.awaiting_audit', { ...named, paymentOrderVersionId, bills: 5 }],
+      changed('AUDIT', 'PENDING'),
+      changed('BANK', 'APPROVED'),
       ['payment_list.ready', { ...named, paymentOrderVersionId, bills: 4 }],
       ['results.unmatched', { ...named, results: 1 }],
     ]);

@@ -1,6 +1,7 @@
 /**
  * Writes events in the transaction of their cause, one for a whole batch of bills (EVT-1). They take no lock, so causes
- * do not wait for each other. `jobs/publish-events.ts` then puts them in order.
+ * do not wait for each other. `jobs/publish-events.ts` then puts them in order. `order.changed` has many causes,
+ * and is written by `watchOrder`.
  */
 import { COMPANY_FEED, type EventType } from '../../domain/events/event.ts';
 import { isRestEvent, type PaymentResult } from '../../domain/payments/results/payment-result.ts';

@@ -13,6 +13,7 @@ export const EVENT_TYPE_WORDS: Words<EventType> = {
   'bills.payment_failed': { en: 'Payments failed', zh: '付款失败' },
   'bills.refunded': { en: 'Overpayments refunded', zh: '多付款已退回' },
   'bills.refund_undone': { en: 'Refunds undone', zh: '多付款退回已撤销' },
+  'order.changed': { en: 'Payment order changed', zh: '付款单状态变更' },
   'order.awaiting_audit': { en: 'Payment order awaiting approval', zh: '付款单待审核' },
   'payment_list.ready': { en: 'Payment list ready', zh: '付款清单已生成' },
   'results.unmatched': { en: 'Bank results need a clerk’s decision', zh: '银行结果待人工处理' },

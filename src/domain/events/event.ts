@@ -1,9 +1,11 @@
 /**
  * Events tell programs what has happened (EVT-1). Each belongs to one feed: that of a partner, or that of the company.
- * An event has ids and counts, and neither names nor amounts (EVT-3).
+ * An event has ids, counts and states, and neither names nor amounts (EVT-3).
  */
 import { z } from 'zod';
 import { NO_PARTNER, POSITIVE_ID_PATTERN } from '../ids.ts';
+import { ORDER_STEPS } from '../payments/orders/order-step.ts';
+import { AUDIT_DECISIONS, VERSION_STATUSES } from '../payments/orders/payment-submit.ts';
 import { COMPLETED_STATES } from '../pushes/funnel.ts';
 
 /** A partner's feed has the partner's id. */
@@ -55,6 +57,22 @@ export const partnerEventSchema = z.discriminatedUnion('type', [
 ]);
 
 export const companyEventSchema = z.discriminatedUnion('type', [
+  eventOf(
+    'order.changed',
+    'The state of a payment order after a change. Of two events of an order, the one with the higher `id` is newer.',
+    {
+      ...order,
+      step: z.enum(ORDER_STEPS),
+      auditStatus: z.enum(['PENDING', ...AUDIT_DECISIONS]).nullable(),
+      paymentOrderVersionId: id
+        .nullable()
+        .meta({ description: 'The published version, which is approved and paid. Null: there is none.' }),
+      newestVersion: z
+        .strictObject({ paymentOrderVersionId: id, versionBuildStatus: z.enum(VERSION_STATUSES) })
+        .nullable()
+        .meta({ description: 'The version of the last submit, also if that has failed or was cancelled.' }),
+    },
+  ),
   eventOf('order.awaiting_audit', 'A version of a payment order is awaiting approval.', version),
   eventOf('payment_list.ready', 'The payment list of an order can be downloaded.', version),
   eventOf('results.unmatched', 'Bank results do not match the books, and await a clerk’s decision.', {

@@ -7,6 +7,7 @@
  * `outerAlias` (a table of a LEFT JOIN) and `narrowed` (a more exact type) only inform the compiler.
  */
 import type {
+  AuditStatus,
   OrderStatus,
   SessionStatus,
   VersionStatus,
@@ -228,6 +229,29 @@ function loadOrders(db: Db, ids: readonly string[]) {
 
 export async function findListedOrder(db: Db, id: string): Promise<ListedOrder | null> {
   return (await loadOrders(db, [id]))[0] ?? null;
+}
+
+const NEWEST_ID = sql`(SELECT ${newest.id} FROM ${newest} WHERE ${newest.paymentOrderId} = ${order.id}
+  ORDER BY ${newest.targetDataVersion} DESC LIMIT 1)`;
+
+export interface OrderProgress {
+  readonly orderNo: string;
+  readonly partnerOrgId: string;
+  readonly step: OrderStep;
+  readonly auditStatus: AuditStatus | null;
+  readonly publishedId: string | null;
+  readonly lastVersionId: string | null;
+  readonly lastVersionStatus: VersionStatus | null;
+}
+
+/** Reads a few rows, however many bills the order has. */
+export function getOrderProgress(db: Db, id: string): Promise<OrderProgress> {
+  return db.one<OrderProgress>(
+    sql`SELECT ${pick(order, 'orderNo', 'partnerOrgId', 'auditStatus')}, ${STEP} ${AS.unknown('step')},
+               ${publishedVersion.id.as('publishedId')}, ${NEWEST_ID} ${AS.textOrNull('lastVersionId')},
+               ${LAST_STATUS} ${AS.unknown('lastVersionStatus')}
+          FROM ${order} ${JOIN_PUBLISHED} WHERE ${order.id} = ${id}`,
+  );
 }
 
 const version = alias(PaymentOrderVersionTable, 'version');

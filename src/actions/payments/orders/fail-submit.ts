@@ -36,7 +36,7 @@ export async function failSubmitOf(
   const version = await tx.lock(PaymentOrderVersion, versionId);
   if (version === null || version.versionBuildStatus !== STATUS_OF_PHASE[phase]) return;
   if (version.versionBuildStatus === 'PUBLISHED') return;
-  // The order is not changed here. Each step of a submit locks version, order, session and batch in this sequence.
+  // The order's row is not changed here. Each step of a submit locks version, order, session and batch in this sequence.
   await lockOrder(tx, version.paymentOrderId);
   const session = await tx.lock(SelectionSession, version.sessionId);
   assert(session !== null, `version ${versionId} has no session`);

@@ -13,10 +13,10 @@ import { isInvalidRevise } from '../../../domain/payments/orders/revise.ts';
 import { SESSION_STATUS_WORDS } from '../../../domain/payments/payment-words.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
-import { PaymentOrder } from '../../../store/entities/payment.ts';
+import type { PaymentOrder } from '../../../store/entities/payment.ts';
 import { SelectionSession } from '../../../store/entities/selection.ts';
 import { takeOrderNo } from '../../../store/installation/short-numbers.ts';
-import { addNextVersion, lockOrder } from '../../../store/payments/orders/payment-orders.ts';
+import { addNextVersion, addOrder, lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import { insertSubmitBatches } from '../../../store/payments/orders/submit-batches.ts';
 import { type SelectionTotal, totalOfChosen } from '../../../store/payments/selection/session-bill-lists.ts';
 import { forgetDrops } from '../../../store/payments/selection/session-bills.ts';
@@ -156,7 +156,7 @@ async function createOrder(
   tx: Transaction,
   { partnerOrgId, creatorUserId }: SessionRow,
 ): Promise<PaymentOrder> {
-  return tx.add(PaymentOrder, { orderNo: await takeOrderNo(tx), partnerOrgId, createUserId: creatorUserId });
+  return addOrder(tx, { orderNo: await takeOrderNo(tx), partnerOrgId, createUserId: creatorUserId });
 }
 
 function notOpen(session: SessionRow) {

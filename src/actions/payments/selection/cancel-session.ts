@@ -10,6 +10,7 @@ import { BusyError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import { PaymentOrderVersion } from '../../../store/entities/payment.ts';
 import { SelectionSession } from '../../../store/entities/selection.ts';
+import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import { cancelOpenPhases } from '../../../store/payments/orders/submit-batches.ts';
 import { findSession } from '../../../store/payments/selection/sessions.ts';
 import type { Store } from '../../../store/store.ts';
@@ -48,7 +49,7 @@ export async function cancelPaymentSession(
 }
 
 /**
- * Locks the version before its session (ENG-17). The session names the version (`activeSubmitId`), so it is first read
+ * Locks version, order and session (ENG-17). The session names the version (`activeSubmitId`), so it is first read
  * without a lock. The version is null if the session has no submit.
  */
 async function lockForCancel(
@@ -59,6 +60,7 @@ async function lockForCancel(
   if (beforeLock === null) throw noSuchSession(sessionId);
   const version =
     beforeLock.activeSubmitId === null ? null : await tx.lock(PaymentOrderVersion, beforeLock.activeSubmitId);
+  if (version !== null) await lockOrder(tx, version.paymentOrderId);
   const session = await tx.lock(SelectionSession, sessionId);
   if (session === null) throw noSuchSession(sessionId);
   if (session.activeSubmitId !== beforeLock.activeSubmitId)

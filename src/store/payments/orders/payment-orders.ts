@@ -17,6 +17,7 @@ import {
 import { SelectionSessionTable } from '../../entities/selection.ts';
 import { alias, columnNames, is, pick, sql, tableName } from '../../statement.ts';
 import type { Transaction } from '../../transaction.ts';
+import { watchOrder } from './order-changes.ts';
 
 const orderVersion = alias(PaymentOrderVersionTable, 'v');
 const session = alias(SelectionSessionTable, 's');
@@ -71,9 +72,21 @@ export async function listSubmittingActors(db: Db, orderId: string): Promise<str
   return actors;
 }
 
-/** Null if the order does not exist or is deleted. */
+/** Null if the order does not exist or is deleted. If the transaction changes the order's state, it writes an event. */
 export async function lockOrder(tx: Transaction, id: string): Promise<PaymentOrder | null> {
-  return tx.lock(PaymentOrder, { id, deleted: 0 });
+  const locked = await tx.lock(PaymentOrder, { id, deleted: 0 });
+  if (locked !== null) await watchOrder(tx, id);
+  return locked;
+}
+
+/** Creates an order, which is then locked as by `lockOrder`. */
+export async function addOrder(
+  tx: Transaction,
+  values: Pick<OrderRow, 'orderNo' | 'partnerOrgId' | 'createUserId'>,
+): Promise<PaymentOrder> {
+  const added = await tx.add(PaymentOrder, values);
+  await watchOrder(tx, added.id);
+  return added;
 }
 
 /** Locks an order that this transaction shares, unless that means waiting. @returns whether it is locked */
