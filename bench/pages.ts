@@ -19,7 +19,7 @@ interface Parameter {
 
 /** Downloads, the routes of single things that the benchmark's company does not have, and what `reports.ts` measures. */
 export const LEFT_OUT =
-  /\/(payment-list|bank-files|file|refused-rows|household-ledger|tax-list|offset-months)$|^\/(import-kinds|late-answers)\/\{|^\/reports\//;
+  /\/(payment-list|payment-list\/payments|bank-files|file|refused-rows|household-ledger|tax-list|offset-months)$|^\/(import-kinds|late-answers)\/\{|^\/reports\//;
 const NO_FILTERS = ['format', 'lang', 'wait', 'subjectKind'];
 /** The month of these routes is that of the payment. */
 const BY_PAY_MONTH = /^\/(statement|bank-|reconciliation|payment-journal)/;

@@ -260,6 +260,7 @@ const WITHDRAWALS = ['payment-list/withdrawals', 'batches/{batchNo}/withdraw', '
 
 const DOWNLOADS: Record<string, (order: Order) => string> = {
   'GET /payment-orders/{id}/payment-list': ({ path }) => `${path}/payment-list?format=csv`,
+  'GET /payment-orders/{id}/payment-list/payments': ({ path }) => `${path}/payment-list/payments?limit=1`,
   'GET /payment-orders/{id}/bank-files': ({ path }) => `${path}/bank-files?batchNo=1`,
   'GET /bank-files': ({ id }) => `/bank-files?batches=${id}-1`,
 };

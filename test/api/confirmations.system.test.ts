@@ -73,12 +73,13 @@ function listOptionalFields(route: string, schema: Schema): Field[] {
   ];
 }
 
-/** The optional fields and query parameters of all changes and downloads. A read that answers JSON moves no money. */
+/** The optional fields and query parameters of all changes and downloads. A read that answers JSON is a download only if it has a marked parameter. */
 const FIELDS = Object.entries(
   consoleOpenApiDocument().paths as Record<string, Record<string, Operation>>,
 ).flatMap(([path, operations]) =>
   Object.entries(operations).flatMap(([method, { parameters = [], requestBody, responses }]) => {
-    if (method === 'get' && 'application/json' in responses[200]!.content) return [];
+    const isRead = method === 'get' && 'application/json' in responses[200]!.content;
+    if (isRead && parameters.every(({ schema }) => schema[CONFIRMS] === undefined)) return [];
     const route = `${method.toUpperCase()} ${path.replace('/admin/api/v1', '')}`;
     return [
       ...parameters.flatMap(({ name, schema, ...one }) =>

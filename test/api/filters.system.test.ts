@@ -37,6 +37,8 @@ const WITHOUT_ROWS = [
   '/callbacks',
   '/callback-deliveries',
   '/findings',
+  // Each first page is a download, so `list-payments.system.test.ts` tries its filter and its pages.
+  '/payment-orders/{id}/payment-list/payments',
 ];
 
 /** Filters that do not simply compare the field of their name: this one adds rows. */

@@ -182,7 +182,7 @@ function described(): [path: string, parameters: readonly Parameter[]][] {
     if (get === undefined || /^\/(leases|workers|late-answers)/.test(under)) return [];
     if (/^\/(bulk-actions|imports)\/\{id\}/.test(under)) return [];
     // `test/growth/transfers.system.test.ts` counts the rows of bank files.
-    if (under.endsWith('/payment-list') || under.endsWith('/bank-files')) return [];
+    if (/\/(payment-list(\/payments)?|bank-files)$/.test(under)) return [];
     // These need a village or a transfer, which the test data lacks. `bench/reports.ts` counts their rows.
     if (/^\/reports\/(village-list|transfer-trail\/file)/.test(under)) return [];
     const value = IN_PATHS[under] ?? '1';

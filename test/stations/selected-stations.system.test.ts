@@ -49,6 +49,8 @@ const WITHOUT_STATIONS = [
   '/events',
   '/callbacks',
   '/callback-deliveries',
+  // Like the list's file, it is paid as a whole, or by project company.
+  '/payment-orders/{id}/payment-list/payments',
 ];
 
 describe('control: lists by pasted station numbers', () => {

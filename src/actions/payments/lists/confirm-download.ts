@@ -44,11 +44,15 @@ export interface FileForBank
 
 export const LIST_NAME: Text = { en: 'the payment list', zh: '付款清单' };
 
-/** @throws RefusedError `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED` */
+/**
+ * @param ofRepeat further members of a refusal that asks for `again`
+ * @throws RefusedError `MAY_BE_AT_BANK`, `PAYMENT_STOPPED`, `BILLS_BLOCKED`
+ */
 export async function requireConfirmed(
   db: Db,
   files: readonly FileForBank[],
   confirmed: DownloadConfirmation,
+  ofRepeat: Readonly<Record<string, unknown>> = {},
 ): Promise<void> {
   const repeated = await findRepeated(db, files);
   const obstacles = groupByReason(files.flatMap((file) => file.blocked));
@@ -79,6 +83,7 @@ export async function requireConfirmed(
     lacksAgain ? 'MAY_BE_AT_BANK' : stopped.length > 0 ? 'PAYMENT_STOPPED' : 'BILLS_BLOCKED',
     joinSentences(sentences),
     { ...(repeated.size > 0 && { again: true }), ...(despite.length > 0 && { despite: despite.join() }) },
+    repeated.size > 0 ? ofRepeat : {},
   );
 }
 

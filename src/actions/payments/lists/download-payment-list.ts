@@ -6,7 +6,8 @@ import { RefusedError } from '../../../errors/errors.ts';
 import { recordOperation } from '../../../store/audit/operation-audit.ts';
 import type { Db } from '../../../store/db.ts';
 import { writeMark } from '../../../store/installation/data-marks.ts';
-import { findLastListDownload } from '../../../store/payments/hold/downloads.ts';
+import { isOrderBeforeHold } from '../../../store/installation/payment-holds.ts';
+import { findLastListDownload, listDownloadsOfLists } from '../../../store/payments/hold/downloads.ts';
 import { type Batch, listBatches, listBillsOfList } from '../../../store/payments/lists/batches.ts';
 import {
   type ListCompany,
@@ -15,6 +16,7 @@ import {
   markDownloaded,
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
+import { findPaymentListOfVersion } from '../../../store/payments/lists/sent-orders.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import type { Store } from '../../../store/store.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -28,7 +30,7 @@ import {
   LIST_NAME,
   requireConfirmed,
 } from './confirm-download.ts';
-import { batchWithdrawn, getPayableList } from './sent-to-bank.ts';
+import { batchWithdrawn, getPayableList, listWithdrawn } from './sent-to-bank.ts';
 
 export interface ListToSend {
   readonly orderNo: string;
@@ -48,7 +50,7 @@ interface ListPart {
   readonly projectCompanyId: string | null;
 }
 
-interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, DownloadConfirmation {
+export interface ListDownload extends Omit<ListPart, 'paymentOrderVersionId'>, DownloadConfirmation {
   readonly operator: { readonly name: string; readonly roles: readonly UserRole[]; readonly duty?: Duty };
 }
 
@@ -77,7 +79,8 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
         en: `Payment order ${list.orderNo} has just got a new payment list. Download it again.`,
         zh: `付款单 ${list.orderNo} 刚刚生成了新的付款清单，请重新下载。`,
       });
-    await requireConfirmed(tx, [await describeList(tx, part, findings)], request);
+    const file = await describeList(tx, part, findings);
+    await requireConfirmed(tx, [file], request, { isOwnRepeat: await isOwnRepeat(tx, request, list, file) });
     await markDownloaded(
       tx,
       versionId,
@@ -89,13 +92,59 @@ export async function beginListDownload(store: Store, request: ListDownload): Pr
   });
 }
 
+/**
+ * Checks that the rest of a download may be sent. It asks for no confirmation, and reads no line of the list.
+ * @returns null if the database does not know the download, as after a restore
+ * @throws RefusedError `PAYMENTS_HELD`, `DATA_GAP_UNANSWERED`, `LIST_WITHDRAWN`, `BATCH_WITHDRAWN`
+ */
+export async function continueListDownload(
+  store: Store,
+  request: ListDownload,
+  versionId: string,
+): Promise<ListToSend | null> {
+  await store.failover.marks.exchange();
+  return store.transaction('continue download of payment list', async (tx) => {
+    const list = await lockList(tx, request, versionId);
+    if (list.versionId !== versionId) return null;
+    if (list.numbers === 'MASKED') return list;
+    const downloaded = new Set(await listDownloadedCompanies(tx, versionId));
+    return list.companies.every(({ projectCompanyId }) => downloaded.has(projectCompanyId)) ? list : null;
+  });
+}
+
+/**
+ * Whether the bank can have these payments only from the caller. An API client that pays each reference once can then
+ * confirm `again` by itself, for example after a lost response (LST-14).
+ */
+async function isOwnRepeat(
+  db: Db,
+  { paymentOrderId, projectCompanyId, operator }: ListDownload,
+  { versionId, companies }: ListToSend,
+  { downloads, isInOtherFile, hasBankResult }: FileForBank,
+): Promise<boolean> {
+  if (downloads === 0 || isInOtherFile || hasBankResult) return false;
+  if (await isOrderBeforeHold(db, versionId)) return false;
+  const name = projectCompanyId === null ? null : companies[0]!.projectCompanyName;
+  const overlapping = (await listDownloadsOfLists(db, paymentOrderId)).filter(
+    ({ afterState: earlier }) =>
+      earlier.paymentOrderVersionId === versionId &&
+      (name === null || (earlier.projectCompanyName ?? name) === name),
+  );
+  return overlapping.length > 0 && overlapping.every(({ actor }) => actor === operator.name);
+}
+
+/** @param begunVersionId the version whose list the caller has begun to download */
 async function lockList(
   tx: Transaction,
   { paymentOrderId, projectCompanyId, operator: { roles, duty } }: ListDownload,
+  begunVersionId: string | null = null,
 ): Promise<ListToSend> {
   const order = await lockOrder(tx, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   await requireNoHoldOrGap(tx);
+  // After a revision, the order has another list or none. The withdrawal that came before is the cause to name.
+  if (begunVersionId !== null && (await findPaymentListOfVersion(tx, begunVersionId))?.withdrawals.length)
+    throw listWithdrawn(order);
   const { orderNo } = order;
   const { paymentOrderVersionId, language, fileVersion, hasAccounts } = await getPayableList(tx, order);
   const part = { paymentOrderId, paymentOrderVersionId, projectCompanyId };

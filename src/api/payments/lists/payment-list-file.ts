@@ -4,22 +4,16 @@
  * results (LST-6).
  */
 import type { ListToSend } from '../../../actions/payments/lists/download-payment-list.ts';
+import { readLineAccounts } from '../../../actions/payments/lists/line-accounts.ts';
 import { RESULT_COLUMNS } from '../../../actions/payments/results/result-columns.ts';
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
-import { maskedAccount } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
 import { safeName } from '../../../files/write/names.ts';
-import { openNumberToPay } from '../../../store/payees/account-numbers.ts';
 import {
   type ListLine,
   listLinesOfCompany,
   sumCompanies,
 } from '../../../store/payments/lists/payment-list-lines.ts';
-import {
-  type KeptAccount,
-  readKeptAccountIds,
-  readKeptAccounts,
-} from '../../../store/payments/orders/kept-accounts.ts';
 import type { Store } from '../../../store/store.ts';
 import { columnOf } from '../../headings.ts';
 import type { TableToSend } from '../../serve-list.ts';
@@ -115,33 +109,14 @@ async function* readPages(store: Store, list: ListToSend): AsyncGenerator<Row[],
   return [{ reference: total(billCount)[language], amount }];
 }
 
-/** The cells of each line. They come from the versions that the order has kept, which never change. */
-async function readAccountCells(
-  store: Store,
-  { numbers }: ListToSend,
-  lines: readonly ListLine[],
-): Promise<Row[]> {
-  if (numbers === null) return [];
-  const ids = await readKeptAccountIds(
-    store,
-    lines.map((line) => line.orderBillId),
-  );
-  const accounts = await readKeptAccounts(store, [...ids.values()]);
-  const numberOf = (kept: KeptAccount) =>
-    numbers === 'WHOLE' ? openNumberToPay(store.secretKeys, kept) : maskedAccount(kept.lastFour);
-  return lines.map(({ orderBillId }) => {
-    const payee = accounts.get(ids.get(orderBillId)?.payeeId ?? null);
-    const paying = accounts.get(ids.get(orderBillId)?.payingAccountId ?? null);
-    // The partner may have lost the term while the version was being built.
-    if (payee === undefined || paying === undefined) return {};
-    return {
-      holder: payee.holder,
-      payeeAccountNo: numberOf(payee),
-      bankName: payee.bankName,
-      bankCode: payee.bankCode,
-      payingHolder: paying.holder,
-      payingAccountNo: numberOf(paying),
-      payingBankName: paying.bankName,
-    };
-  });
+async function readAccountCells(store: Store, list: ListToSend, lines: readonly ListLine[]): Promise<Row[]> {
+  return (await readLineAccounts(store, list, lines)).map(({ payee, payingAccount: paying }) => ({
+    holder: payee?.holder,
+    payeeAccountNo: payee?.accountNo,
+    bankName: payee?.bankName,
+    bankCode: payee?.bankCode,
+    payingHolder: paying?.holder,
+    payingAccountNo: paying?.accountNo,
+    payingBankName: paying?.bankName,
+  }));
 }

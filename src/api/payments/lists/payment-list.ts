@@ -24,6 +24,7 @@ import { sendTable } from '../../serve-list.ts';
 import { concernReason } from '../orders/order-audit.ts';
 import { despiteStatement } from './batches.ts';
 import { confirmationOf, DOWNLOAD_CONFIRMATIONS } from './download-confirmations.ts';
+import { listPaymentsRoute } from './list-payments.ts';
 import { paymentListTable } from './payment-list-file.ts';
 
 export const paymentList = namedSchema(
@@ -181,7 +182,13 @@ const withdrawRoute = command('POST /payment-orders/{id}/payment-list/withdrawal
   },
 });
 
-export const PAYMENT_LIST_ROUTES = [makeRoute, previewRoute, downloadRoute, withdrawRoute] as const;
+export const PAYMENT_LIST_ROUTES = [
+  makeRoute,
+  previewRoute,
+  downloadRoute,
+  listPaymentsRoute,
+  withdrawRoute,
+] as const;
 
 /** Null if the version has no list. */
 export async function showPaymentList(

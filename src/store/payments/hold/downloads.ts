@@ -82,17 +82,22 @@ export interface FileDownload {
   readonly downloadTime: string;
 }
 
+/** Of all versions of the order, newest first. */
+export function listDownloadsOfLists(db: Db, paymentOrderId: string) {
+  return db.many<Pick<DownloadEntry, 'actor' | 'createTime' | 'afterState'>>(
+    sql`SELECT ${pick(audit, 'actor', 'createTime', 'afterState')} FROM ${audit.by('idx_audit_target')}
+         WHERE ${audit.target} = ${paymentOrderId} AND ${is(audit.action, 'PAYMENT_LIST_DOWNLOAD')} AND ${isNotMasked(audit)}
+         ORDER BY ${audit.id} DESC`,
+  );
+}
+
 /** @returns by batch number, the last download of a payment list that has the batch's payments */
 export async function findListDownloadsOfBatches(
   db: Db,
   paymentOrderId: string,
   batches: readonly Pick<Batch, 'batchNo' | 'paymentOrderVersionId' | 'projectCompanyName'>[],
 ): Promise<Map<number, FileDownload>> {
-  const entries = await db.many<Pick<DownloadEntry, 'actor' | 'createTime' | 'afterState'>>(
-    sql`SELECT ${pick(audit, 'actor', 'createTime', 'afterState')} FROM ${audit.by('idx_audit_target')}
-         WHERE ${audit.target} = ${paymentOrderId} AND ${is(audit.action, 'PAYMENT_LIST_DOWNLOAD')} AND ${isNotMasked(audit)}
-         ORDER BY ${audit.id} DESC`,
-  );
+  const entries = await listDownloadsOfLists(db, paymentOrderId);
   const found = new Map<number, FileDownload>();
   for (const { batchNo, paymentOrderVersionId, projectCompanyName: name } of batches) {
     const last = entries.find(
