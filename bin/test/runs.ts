@@ -97,7 +97,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
     'payments/results/domain/bill-books',
     'files/properties',
   ]),
-  transfers: fullPart(1, ['growth/transfers.system']),
+  transfers: fullPart(1, ['growth/transfers.system', 'payments/lists/list-payments.system']),
 };
 
 /** @param patterns of files in `test/`, without `.test.ts` */

@@ -14,10 +14,12 @@ import { sizeOf } from '../../support/run/full-run.ts';
 import { approvePublished, ask, makePayableRoofs, submitAll } from '../../support/worlds/payments.ts';
 import { codeOf, type Order, openTreasury, QUARTER, type Treasury } from './transfers-set-up.ts';
 
+const TIMEOUT_MS = sizeOf({ short: 600_000, full: 5_400_000 });
+
 describe('payment: the payment list as JSON', () => {
   let office: Treasury;
   before(async () => {
-    office = await openTreasury({ isNew: true });
+    office = await openTreasury({ isNew: true, combineStages: true, sliceMs: TIMEOUT_MS });
   });
   after(() => office.world.close());
 
@@ -283,7 +285,7 @@ describe('payment: the payment list as JSON', () => {
   });
 
   it('LST-13 RUN-35 a later page reads no more rows in a long list than in a short one', async function () {
-    this.timeout(sizeOf({ short: 600_000, full: 5_400_000 }));
+    this.timeout(TIMEOUT_MS);
     const rowsOfPages = async (stations: number) => {
       const { order } = await listed(stations);
       const early = cursorOf(await page(order, 'limit=1'));
