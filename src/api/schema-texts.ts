@@ -31,17 +31,40 @@ export const MUST_BE_MONTH = message({
   zh: '必须是账期月份，格式为 YYYY-MM',
 });
 
-/** Lists the faults of a refused value. The value is checked a second time to get Zod's own messages in Chinese. */
+/**
+ * Lists the faults of a refused value. The value is checked a second time to get Zod's own messages in Chinese.
+ * @param options those of the first check
+ */
 export function faultsOf(
   schema: z.ZodType,
   value: unknown,
   error: z.ZodError,
+  options: object = {},
 ): { readonly path: readonly PropertyKey[]; readonly text: Text }[] {
-  const inChinese = schema.safeParse(value, { error: localeError }).error?.issues ?? [];
-  return error.issues.map(({ path, message: en, ...issue }, index) => {
+  const inChinese = causesOf(schema.safeParse(value, { ...options, error: localeError }).error?.issues ?? []);
+  return causesOf(error.issues).map((issue, index) => {
+    const { path, message: en } = issue;
     if ('params' in issue && isText(issue.params)) return { path, text: issue.params };
     // Both checks find the same issues in the same order.
     const zh = chineseByEnglish.get(en) ?? inChinese[index]?.message ?? en;
     return { path, text: { en, zh } };
   });
+}
+
+type Issue = z.core.$ZodIssue;
+
+/** Zod says only "Invalid input" of a value that fits no form of a union. The issues of the nearest form say why. */
+function causesOf(issues: readonly Issue[]): Issue[] {
+  return issues.flatMap((issue) => {
+    if (issue.code !== 'invalid_union' || issue.errors.length === 0) return issue;
+    const [nearest] = issue.errors.toSorted(
+      (one, other) => unknownNamesIn(one) - unknownNamesIn(other) || one.length - other.length,
+    );
+    return causesOf(nearest!).map((cause) => ({ ...cause, path: [...issue.path, ...cause.path] }));
+  });
+}
+
+function unknownNamesIn(issues: readonly Issue[]): number {
+  return issues.flatMap((one) => (one.code === 'unrecognized_keys' && one.path.length === 0 ? one.keys : []))
+    .length;
 }

@@ -3,6 +3,7 @@
  * in `data` as a JSON text (LCK-7). Parameters that cannot be read are an error and never count as "no parameters": a
  * typing mistake must not start a run for everything that is due.
  */
+import { findExceededLimit } from '../json-limits.ts';
 import type { Text } from '../text.ts';
 
 export type ReadParameters = { readonly fault: Text } | { readonly parameters: unknown };
@@ -11,6 +12,8 @@ export type ReadParameters = { readonly fault: Text } | { readonly parameters: u
 export function readParameters(body: unknown): ReadParameters {
   if (!isObject(body) || !('data' in body)) return { parameters: body };
   const { data, ...outer } = body;
+  const limit = typeof data === 'string' ? findExceededLimit(data) : null;
+  if (limit !== null) return { fault: { en: `data ${limit.en}`, zh: `data ${limit.zh}` } };
   const inner = typeof data === 'string' ? parseJson(data) : data;
   if (!isObject(inner))
     return {
@@ -19,7 +22,9 @@ export function readParameters(body: unknown): ReadParameters {
         zh: 'data 必须是对象，或对象的 JSON 文本',
       },
     };
-  const duplicateName = Object.keys(outer).find((name) => name in inner);
+  const duplicateName = Object.keys(outer)
+    .find((name) => name in inner)
+    ?.slice(0, 40);
   if (duplicateName !== undefined)
     return {
       fault: {
