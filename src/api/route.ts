@@ -119,6 +119,8 @@ export interface Route<Address extends string = string, Schema extends z.ZodType
   /** The schema of a successful answer, with a name (`namedSchema`). Null: the answer is a file. */
   readonly answer: Schema;
   readonly body?: z.ZodType;
+  /** The limit of a JSON body, if it is not the usual one. */
+  readonly bodyKibMax?: number;
   /** Whether the body is a file. It is not parsed before the handler. */
   readonly takesFile?: boolean;
   /** Query parameters, without those for paging and export. */
@@ -281,6 +283,7 @@ export function command<
   address: Address,
   parts: Changing<NoInfer<Address>, z.output<Body>, Schema, Needed> & {
     readonly body?: Body;
+    readonly bodyKibMax?: number;
     /** Finds the value for the schema `body` in a body that may be wrapped. */
     unwrap?(sent: unknown): unknown;
   },

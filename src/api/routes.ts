@@ -72,6 +72,7 @@ import { createNote } from './stations/notes.ts';
 import { COMPANY_ROUTES } from './stations/project-companies.ts';
 import { STATION_LIST_ROUTES } from './stations/station-lists.ts';
 import { STATION_NUMBER_ROUTES } from './stations/station-numbers.ts';
+import { syncOwnStations } from './stations/station-sync.ts';
 import { OWN_STATION_ROUTES } from './stations/stations.ts';
 import { MANUAL_RUN_ROUTES } from './tasks/manual-runs.ts';
 import { listSlots } from './tasks/slots.ts';
@@ -148,6 +149,7 @@ const DECLARED = [
   ...TRANSFER_TRAIL_ROUTES,
   ...VILLAGE_LIST_ROUTES,
   ...OWN_STATION_ROUTES,
+  syncOwnStations,
   exportLedger,
   ...HISTORY_ROUTES,
   ...RENT_PLAN_ROUTES,

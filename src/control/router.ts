@@ -89,7 +89,7 @@ export function apiRouter(routes: readonly Route[], context: Context): Router {
     router[method](
       routerPath,
       requireRole(rolesOf(route), route.duties),
-      ...(route.takesFile === true ? [] : [parseBodies()]),
+      ...(route.takesFile === true ? [] : [parseBodies(route.bodyKibMax)]),
       ...(route.needsReason === true ? [requireReason] : []),
       route.serve(context),
     );

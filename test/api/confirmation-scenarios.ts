@@ -47,6 +47,16 @@ const savingMapping =
       ...toConfirm,
     });
 
+async function syncingMapping({ world }: Office, home: Home, of: Home, body: object): Promise<Send> {
+  const { platformStationNo } = (await world.plane.ask('GET', `/own-stations/${of.platformStationId}`)).body;
+  const { partnerOrgId, mapping } = home;
+  const sent = { partnerOrgId, partnerStationNo: mapping.partnerStationNo, reason: 'Contract', ...body };
+  return (toConfirm) =>
+    world.plane.ask('POST', '/own-station-syncs', {
+      stations: [{ platformStationNo, mappings: [{ ...sent, ...toConfirm }] }],
+    });
+}
+
 /** Our rent is 100 in each of `ours`, and the partner bills August. */
 async function billAugust(office: Office, rent: number, ours = [8]): Promise<Home> {
   const home = await office.addHome({});
@@ -169,6 +179,24 @@ export const IN_OFFICE: readonly Scenario<Office>[] = [
       const home = await office.addHome();
       await home.changeMapping({ openingBalance: '200.00' });
       return savingMapping(office, home, { openingBalance: '0.00' });
+    },
+  },
+  {
+    route: 'POST /own-station-syncs',
+    fields: ['allowOverlap'],
+    code: 'MAPPING_OVERLAP',
+    async prepare(office) {
+      const [home, other] = [await office.addHome({}), await office.addHome({})];
+      return syncingMapping(office, other, home, { seen: { platformStationId: other.platformStationId } });
+    },
+  },
+  {
+    route: 'POST /own-station-syncs',
+    fields: ['seen'],
+    code: 'MAPPING_NOT_SEEN',
+    async prepare(office) {
+      const home = await office.addHome();
+      return syncingMapping(office, home, home, { openingBalance: '200.00' });
     },
   },
   {

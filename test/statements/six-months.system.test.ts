@@ -263,10 +263,10 @@ for (const seed of Array.from({ length: sizeOf({ short: 1, full: 5 }) }, (_, at)
     async function move(station: Station): Promise<void> {
       const projectCompanyId = COMPANIES.find((id) => id !== station.projectCompanyId)!;
       const { partnerOrgId, mapping } = station;
-      const { partnerStationNo } = mapping;
-      await ask(world, '/station-mappings', {
+      await ask(world, `/own-stations/${mapping.platformStationId}/history`, {
+        subject: 'COMPANY',
+        action: 'CORRECT',
         partnerOrgId,
-        partnerStationNo,
         projectCompanyId,
         reason: 'Sold',
       });

@@ -34,13 +34,15 @@ describe('stations: changes of owner and company in the console', function () {
     const { partnerOrgId, key } = roofs.partner;
     await post('/project-companies', { projectCompanyId: '9001', projectCompanyName: '旭日新能源' });
     await post('/project-companies', { projectCompanyName: '临邑瓦屿' });
-    for (const { partnerStationNo } of roofs.stations)
-      await post('/station-mappings', {
-        partnerOrgId,
-        partnerStationNo,
+    for (const { partnerStationNo, platformStationId } of roofs.stations) {
+      await post('/station-mappings', { partnerOrgId, partnerStationNo, householdName: '张三' });
+      await post(`/own-stations/${platformStationId}/history`, {
+        subject: 'COMPANY',
+        action: 'CORRECT',
         projectCompanyId: '9001',
-        householdName: '张三',
+        reason: 'Contract',
       });
+    }
     await untilDone(url, key, (await push(url, key, roofs.pushOf())).body.pushId);
     await paySeptember(partnerOrgId);
     visit = await world.visit({ locale: 'zh-CN' });

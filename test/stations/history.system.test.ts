@@ -57,7 +57,8 @@ describe('stations: changes of owner and company', () => {
     [A, B] = [String(++companies), String(++companies)];
     for (const id of [A, B])
       await ask(world, '/project-companies', { projectCompanyId: id, projectCompanyName: id });
-    await putMapping({ projectCompanyId: A, householdName: '张三' });
+    await change({ subject: 'COMPANY', action: 'CORRECT', projectCompanyId: A });
+    await putMapping({ householdName: '张三' });
     stationNo = (await get(`/own-stations/${stationId}`)).platformStationNo;
   });
 
@@ -214,7 +215,8 @@ describe('stations: changes of owner and company', () => {
         reason: 'Before',
       },
     );
-    await putMapping({ projectCompanyId: B, householdName: '张叁' });
+    await change({ subject: 'COMPANY', action: 'CORRECT', projectCompanyId: B });
+    await change({ subject: 'OWNER', action: 'CORRECT', householdName: '张叁' });
     expect(await shown('householdName')).to.deep.equal(['张三', '张三', '张三', '张叁']);
     expect(await shown('projectCompanyName')).to.deep.equal([A, A, A, B]);
     const [earlier] = (await get(`/earlier-payments?partnerOrgId=${roofs.partnerOrgId}`)).items;
@@ -421,7 +423,7 @@ describe('stations: changes of owner and company', () => {
         ...mapping,
         householdName: '张三',
       });
-      expect(answer.body.code, answer.text).to.equal('FORMER_VALUE');
+      expect(answer.body.code, answer.text).to.equal('OTHER_OWNER');
     }
     expect((await get(`/own-stations/${stationId}/history`)).mappings).to.have.length(1);
     await change(sale(APRIL, '张三'));

@@ -11,6 +11,7 @@ import { type PartnerApi, startPartnerApi, stationOf } from '../support/api/part
 import { assertNoFindings } from '../support/checks/verify.ts';
 import { Credentials, Differences, Mappings, PartnerBills } from '../support/database/tables.ts';
 import {
+  ask,
   FEBRUARY,
   JANUARY,
   makePayableRoofs,
@@ -135,14 +136,18 @@ describe('control: corrections of station mappings', () => {
   });
 
   it('DEC-23 DIF-9 station id and project company can be corrected with a reason, and the totals are updated', async () => {
-    const correction = {
-      partnerStationId: 'SID-NEW',
-      projectCompanyId: '77',
-      projectCompanyName: 'The right one',
-    };
-    for (const [field, value] of Object.entries(correction))
-      await expectRefused({ [field]: value }, 422, 'REASON_NEEDED');
+    const correction = { partnerStationId: 'SID-NEW' };
+    await expectRefused(correction, 422, 'REASON_NEEDED');
     expect(await expectChanged({ ...correction, reason: 'Typing error' })).to.include(correction);
+    const company = { projectCompanyId: '77', projectCompanyName: 'The right one' };
+    await expectRefused({ ...company, reason: 'Typing error' }, 409, 'OTHER_COMPANY');
+    await ask(world, '/project-companies', company);
+    await ask(world, `/own-stations/${roofs.mappings[0]!.platformStationId}/history`, {
+      subject: 'COMPANY',
+      action: 'CORRECT',
+      projectCompanyId: '77',
+      reason: 'Typing error',
+    });
     const companies = await world.store.many(
       sql`SELECT ${Differences.projectCompanyId.as('company')}, COUNT(*) ${AS.text('months')} FROM ${Differences}
            WHERE ${Differences.partnerOrgId} = ${roofs.partnerOrgId} GROUP BY ${Differences.projectCompanyId}`,

@@ -122,26 +122,44 @@ async function insertCompanies(
   return created;
 }
 
+interface SentCompany {
+  readonly id: string | undefined;
+  readonly name: string | undefined;
+  /** The company that the station or mapping has now. */
+  readonly current: ProjectCompany | null;
+}
+
 /**
- * Finds the company that a request of the API names by id, by name or by both. A new name creates a company.
- * @param current the company that the station or mapping has now
- * @throws RefusedError if the id is unknown and has no name, or if the name is ambiguous
+ * Finds the companies that a request of the API names by id, by name or by both. A new name creates a company.
+ * @returns for each its id; null if it names none; an error if the id is unknown and has no name, or if the name is
+ * ambiguous
  */
-export async function getOrCreateCompany(
+export async function getOrCreateCompanies(
   tx: Transaction,
-  { id, name }: { readonly id: string | undefined; readonly name: string | undefined },
-  current: ProjectCompany | null,
+  sent: readonly (SentCompany | null)[],
   author: Author,
-): Promise<string> {
-  const known = await findCompanies(tx, { ids: [id], names: [name] });
-  const found =
-    id === undefined ? known.named(name!, current) : [known.withId(id)].filter((one) => one !== null);
-  if (found.length === 0 && name === undefined) throw noSuchCompany(id!, 'invalid');
-  const wanted = found[0] ?? { id: id ?? null, name: name! };
-  const companyId = found.length > 1 ? null : (await ensureCompanies(tx, [wanted], author))(wanted);
-  if (companyId !== null) return companyId;
-  const { code, message } = companyNotUnique(name!);
-  throw new RefusedError('invalid', code, message);
+): Promise<(string | null | RefusedError)[]> {
+  const known = await findCompanies(tx, {
+    ids: sent.map((one) => one?.id),
+    names: sent.map((one) => one?.name),
+  });
+  const notUnique = (name: string) => {
+    const { code, message } = companyNotUnique(name);
+    return new RefusedError('invalid', code, message);
+  };
+  const wanted = sent.map((one): WantedCompany | null | RefusedError => {
+    if (one === null) return null;
+    const { id, name, current } = one;
+    if (id !== undefined)
+      return known.withId(id) ?? (name === undefined ? noSuchCompany(id, 'invalid') : { id, name });
+    if (name === undefined) return null;
+    const found = known.named(name, current);
+    return found.length > 1 ? notUnique(name) : (found[0] ?? { id: null, name });
+  });
+  const isCompany = (one: (typeof wanted)[number]): one is WantedCompany =>
+    one !== null && !(one instanceof RefusedError);
+  const idOf = await ensureCompanies(tx, wanted.filter(isCompany), author);
+  return wanted.map((one) => (isCompany(one) ? (idOf(one) ?? notUnique(one.name)) : one));
 }
 
 /**

@@ -7,24 +7,20 @@ import {
   type StationJudgement,
   type StationRefusal,
   type StationRequest,
-  stationNoTaken,
 } from '../../domain/stations/station.ts';
-import { RefusedError } from '../../errors/errors.ts';
 import { recordOperations } from '../../store/audit/operation-audit.ts';
 import type { Db } from '../../store/db.ts';
-import { hitsUniqueKey } from '../../store/duplicate-key.ts';
 import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
-import { defaultCompanyOf, listStationsNamed } from '../../store/stations/named.ts';
+import { listStationsNamed } from '../../store/stations/named.ts';
 import {
   generateStationIds,
   insertStations,
   renumberStations,
   updateStations,
 } from '../../store/stations/stations.ts';
-import type { Store } from '../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { type Author, getOrCreateCompany } from './change-companies.ts';
+import type { Author } from './change-companies.ts';
 
 export type StationOutcome =
   | { readonly outcome: Exclude<RowOutcome, 'REFUSED'>; readonly id: string }
@@ -82,6 +78,14 @@ async function judgeStations(db: Db, requests: readonly StationRequest[]): Promi
     requests.flatMap(({ fields }) => fields.stationNo ?? []),
     requests.flatMap(({ id }) => id ?? []),
   );
+  return judgeAgainst(stations, requests);
+}
+
+/** @param stations all that have a number or an id of the requests */
+export function judgeAgainst(
+  stations: readonly Station[],
+  requests: readonly StationRequest[],
+): StationJudgement[] {
   const byId = new Map<string | null, Station>(stations.map((station) => [station.id, station]));
   const taken = new Set<string | undefined>(stations.map((station) => station.stationNo));
   return requests.map((requested) =>
@@ -111,38 +115,4 @@ async function audit(
       after: byId.get(id)!,
     })),
   );
-}
-
-/**
- * Creates or changes one station for the API.
- * @param companyName names the station's company; a new name creates one
- * @returns the id of the station
- * @throws RefusedError
- */
-export function saveStation(
-  store: Store,
-  requested: StationRequest,
-  companyName: string | undefined,
-  author: Author,
-): Promise<string> {
-  return store.transaction('save station', async (tx) => {
-    await lockStations(tx, [requested]);
-    const { projectCompanyId: id } = requested.fields;
-    const [before] = requested.isNew ? [] : await listStationsNamed(tx, [], [requested.id]);
-    const projectCompanyId =
-      id === null || (id ?? companyName) === undefined
-        ? id
-        : await getOrCreateCompany(tx, { id, name: companyName }, defaultCompanyOf(before), author);
-    const withCompany = { ...requested, fields: { ...requested.fields, projectCompanyId } } as StationRequest;
-    let outcome: StationOutcome | undefined;
-    const isTaken = await hitsUniqueKey(async () => {
-      [outcome] = await changeStations(tx, [withCompany], author);
-    });
-    if (!isTaken && outcome!.outcome !== 'REFUSED') return outcome!.id;
-    // Another transaction was quicker. Its station is visible now, and tells whether the number or the id is taken.
-    const [judged] = isTaken ? await judgeStations(tx, [requested]) : [outcome!];
-    const { kind, code, message } =
-      judged!.outcome === 'REFUSED' ? judged!.refusal : stationNoTaken(requested.fields.stationNo!);
-    throw new RefusedError(kind, code, message);
-  });
 }

@@ -1,75 +1,70 @@
 /**
- * Creates one station mapping, or changes the given fields of an existing one (DEC-3, DEC-23, DEC-28). Bills that failed
- * because the mapping was incomplete must be retried by a person.
+ * Creates station mappings for the API, or changes the given fields of existing ones, all or none (DEC-3, DEC-23,
+ * DEC-28). Bills that failed because a mapping was incomplete must be retried by a person.
  */
 
 import { amount } from '../../domain/money.ts';
 import type { MappingRefusal } from '../../domain/stations/judge-mapping.ts';
-import { type MappingRequest, OVERLAP_REASON_MAX } from '../../domain/stations/station-mapping.ts';
+import { isOtherOwner, otherCompany, otherOwner } from '../../domain/stations/other-owner.ts';
+import {
+  changedFields,
+  type MappingRequest,
+  OVERLAP_REASON_MAX,
+  replacedTerms,
+  requestedMapping,
+  type SeenTerms,
+} from '../../domain/stations/station-mapping.ts';
 import { RefusedError, unconfirmed } from '../../errors/errors.ts';
 import { recordOperation } from '../../store/audit/operation-audit.ts';
-import { findPartner } from '../../store/partners/partners.ts';
 import { keepNamesOfEarlierPayments } from '../../store/stations/kept-months.ts';
-import { listStationsNamed } from '../../store/stations/named.ts';
-import { listOwnerChanges } from '../../store/stations/periods.ts';
+import { listPartnersNamed } from '../../store/stations/named.ts';
 import {
   changeMapping,
   listMappingsOfStations,
   type MappingRow,
 } from '../../store/stations/station-mapping-changes.ts';
 import type { Store } from '../../store/store.ts';
+import { lockGuards, partnerStationGuard, platformStationGuard } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
-import { type Author, getOrCreateCompany } from './change-companies.ts';
-import { changeMappings } from './change-mappings.ts';
-import { companyOf, findCompanies } from './find-companies.ts';
+import { type Author, getOrCreateCompanies } from './change-companies.ts';
+import { changeMappings, type MappingOutcome } from './change-mappings.ts';
+import { companyOf } from './find-companies.ts';
 import { findStations } from './find-named.ts';
+import { type OwnedStation, readOwned } from './read-owned.ts';
+import { type Entry, refuseEntries, refuseRepeated } from './refuse-entries.ts';
 
-interface SentMapping extends MappingRequest {
+export interface SentMapping extends MappingRequest, Entry {
   readonly partnerOrgId: string;
   readonly householdName?: string | null | undefined;
   /** It needs a `reason`. */
   readonly allowOverlap?: boolean | undefined;
+  /** If it is given, it must have each stored term that the request replaces. */
+  readonly seen?: SeenTerms;
 }
+
+/** A company that was sent only by its name has its id now. */
+export interface FoundMapping extends SentMapping {
+  readonly stored: MappingRow | null;
+}
+
+export const mappingKey = (one: Pick<SentMapping, 'partnerOrgId' | 'partnerStationNo'>) =>
+  `${one.partnerOrgId}:${one.partnerStationNo}`;
 
 /** @throws RefusedError; then nothing was changed */
 export function saveMapping(
   store: Store,
-  requested: SentMapping,
+  requested: Omit<SentMapping, 'pointer'>,
   actor: string,
 ): Promise<{ readonly isNew: boolean; readonly mapping: MappingRow }> {
   return store.transaction('change station mapping', async (tx) => {
-    const { partnerOrgId: partner, householdName, allowOverlap, ...fields } = requested;
-    if ((await findPartner(tx, partner)) === null) throw noSuchPartner(partner);
-    const overlap =
-      allowOverlap === true ? { overlapAllowedBecause: fields.reason!.slice(0, OVERLAP_REASON_MAX) } : {};
-    const named = { ...(await findStation(tx, requested)), ...(await findCompany(tx, requested, actor)) };
-    const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...named, ...overlap }], actor);
-    if (outcome!.kind === 'REFUSED') throw errorOf(outcome!.refusal);
-    requireSeenBalance(outcome!.before, requested);
-    const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
-    await refuseFormerOwner(tx, mapping!, householdName ?? null);
-    const withHousehold =
-      householdName === undefined
-        ? mapping!
-        : await nameHousehold(tx, mapping!, householdName, { actor, reason: fields.reason ?? null });
-    return { isNew: outcome!.kind === 'CREATED', mapping: withHousehold };
+    const sent = { ...requested, pointer: '' };
+    const [found] = await findSentMappings(tx, [sent], { actor, reason: sent.reason ?? null });
+    const [outcome] = await writeMappings(tx, [[{ ...found!, ...(await findStation(tx, sent)) }]], actor);
+    const [written] = await withStored(tx, [sent]);
+    const { householdName = written!.stored!.householdName } = sent;
+    return { isNew: outcome!.kind === 'CREATED', mapping: { ...written!.stored!, householdName } };
   });
-}
-
-/** An approval can raise the opening balance, and a client that sends its own copy again would undo that (AMT-8). */
-function requireSeenBalance(
-  before: MappingRow | null,
-  { openingBalance, seenOpeningBalance }: SentMapping,
-): void {
-  if (before === null || openingBalance === undefined || seenOpeningBalance !== undefined) return;
-  const stored = before.openingBalance;
-  if (amount(stored).isZero() || amount(stored).equals(openingBalance)) return;
-  const detail = {
-    en: `This mapping has an opening balance of ${stored}. Check that ${openingBalance} should replace it.`,
-    zh: `此站号对照已有期初余额 ${stored} 元。请确认是否改为 ${openingBalance} 元。`,
-  };
-  throw unconfirmed('OPENING_BALANCE_NOT_SEEN', detail, { seenOpeningBalance: stored });
 }
 
 /** @throws RefusedError if the number names no station, or several */
@@ -81,37 +76,170 @@ async function findStation(tx: Transaction, { platformStationNo, platformStation
   return { platformStationId: named!.found!.id };
 }
 
-/** Finds a company that is given only by its name. For a new mapping, a new name creates a company. */
-async function findCompany(tx: Transaction, requested: SentMapping, actor: string) {
-  const {
-    partnerOrgId,
-    partnerStationNo,
-    projectCompanyId: id,
-    projectCompanyName: name,
-    reason = null,
-  } = requested;
-  if (id !== undefined || name === undefined) return {};
-  const [before] = await listMappingsOfStations(tx, partnerOrgId, [partnerStationNo]);
-  // An existing mapping keeps its company under the new name, as long as no other company has that name.
-  if (before !== undefined && (await findCompanies(tx, { names: [name] })).named(name).length === 0)
-    return {};
-  return {
-    projectCompanyId: await getOrCreateCompany(tx, { id, name }, companyOf(before), { actor, reason }),
-  };
+/**
+ * Finds the stored mappings without locking them. A new company name creates a company.
+ * @throws RefusedError
+ */
+export async function findSentMappings(
+  tx: Transaction,
+  sent: readonly SentMapping[],
+  author: Author,
+): Promise<FoundMapping[]> {
+  refuseRepeated(sent, (one) => [mappingKey(one)]);
+  const partners = await listPartnersNamed(tx, [...new Set(sent.map((one) => one.partnerOrgId))]);
+  const known = new Set(partners.map((one) => one.partnerOrgId));
+  refuseEntries(sent, ({ partnerOrgId: id }) => (known.has(id) ? null : noSuchPartner(id)));
+  const found = await withStored(tx, sent);
+  const companyIds = await getOrCreateCompanies(
+    tx,
+    found.map(({ projectCompanyId: id, projectCompanyName: name, stored }) =>
+      id === undefined ? { id, name, current: companyOf(stored) } : null,
+    ),
+    author,
+  );
+  refuseEntries(sent, (_one, at) => (companyIds[at] instanceof RefusedError ? companyIds[at] : null));
+  return found.map((one, at) => ({
+    ...one,
+    projectCompanyId: (companyIds[at] as string | null) ?? one.projectCompanyId,
+  }));
 }
 
-/** A mapping's name is that of the last owner, so the seller's name would stand over the buyer's months (HIS-8). */
-async function refuseFormerOwner(tx: Transaction, mapping: MappingRow, name: string | null): Promise<void> {
-  const { platformStationId: id } = mapping;
-  if (id === null || name === null || name === mapping.householdName) return;
-  const sale = (await listOwnerChanges(tx, [id])).get(id)?.findLast(({ formerName }) => formerName === name);
-  if (sale === undefined || (await listStationsNamed(tx, [], [id]))[0]!.householdName === name) return;
-  throw new RefusedError('conflict', 'FORMER_VALUE', {
-    en:
-      `This household is the station’s owner from before ${sale.fromMonth}. Give the current owner, or ` +
-      'leave the name empty. If the sale did not happen, undo it on the station’s page.',
-    zh: `这是该电站 ${sale.fromMonth} 之前的户主。请填写现在的户主，或留空。如果过户并未发生，请在电站页面上撤销。`,
-  });
+async function withStored(tx: Transaction, sent: readonly SentMapping[]): Promise<FoundMapping[]> {
+  const stored = new Map<string, MappingRow>();
+  for (const [partnerOrgId, own] of Map.groupBy(sent, (one) => one.partnerOrgId)) {
+    const stationNos = own.map((one) => one.partnerStationNo);
+    for (const row of await listMappingsOfStations(tx, partnerOrgId, stationNos))
+      stored.set(mappingKey(row), row);
+  }
+  return sent.map((one) => ({ ...one, stored: stored.get(mappingKey(one)) ?? null }));
+}
+
+export function changesMapping({ stored, ...sent }: FoundMapping): boolean {
+  return (
+    stored === null || changedFields(stored, requestedMapping(sent.partnerOrgId, stored, sent)).length > 0
+  );
+}
+
+/**
+ * Writes the first mapping of every station, then the second ones, and so on, because each may depend on those before it.
+ * @param ofStations the mappings of each station
+ * @returns in the order in which they were written
+ * @throws RefusedError; the transaction must then be rolled back
+ */
+export async function writeMappings(
+  tx: Transaction,
+  ofStations: readonly (readonly FoundMapping[])[],
+  actor: string,
+): Promise<MappingOutcome[]> {
+  const outcomes: MappingOutcome[] = [];
+  for (let place = 0; ofStations.some((own) => place < own.length); place++) {
+    const round = await lockMappings(
+      tx,
+      ofStations.flatMap((own) => own[place] ?? []),
+    );
+    outcomes.push(...(await writeRound(tx, round, actor)));
+  }
+  return outcomes;
+}
+
+/** @returns the mappings with their stored rows, which are final now */
+async function lockMappings(tx: Transaction, sent: readonly SentMapping[]): Promise<FoundMapping[]> {
+  await lockGuards(
+    tx,
+    sent.map((one) => ({ key: partnerStationGuard(one.partnerOrgId, one.partnerStationNo) })),
+  );
+  const found = await withStored(tx, sent);
+  const stationIds = found.flatMap((one) => [one, one.stored]).flatMap((one) => one?.platformStationId ?? []);
+  await lockGuards(
+    tx,
+    stationIds.map((id) => ({ key: platformStationGuard(id) })),
+  );
+  return found;
+}
+
+async function writeRound(tx: Transaction, round: readonly FoundMapping[], actor: string) {
+  const replacing = round.filter((one) => isRenamed(one) || getsOtherCompany(one));
+  const owned = await readOwned(
+    tx,
+    replacing.flatMap((one) => stationIdOf(one) ?? []),
+  );
+  refuseEntries(replacing, (one) => refusalOfOwner(one, owned.get(stationIdOf(one))));
+  const outcomes = new Map<FoundMapping, MappingOutcome>();
+  for (const [partnerOrgId, own] of Map.groupBy(round, (one) => one.partnerOrgId)) {
+    const written = await changeMappings(tx, partnerOrgId, own.map(requestOf), actor);
+    for (const [at, one] of own.entries()) outcomes.set(one, written[at]!);
+  }
+  refuseEntries(round, (one) => refusalOfOutcome(one, outcomes.get(one)!));
+  const named = round.filter(({ householdName }) => householdName !== undefined);
+  for (const { stored, householdName, reason = null } of await withStored(tx, named))
+    await nameHousehold(tx, stored!, householdName!, { actor, reason });
+  return round.map((one) => outcomes.get(one)!);
+}
+
+function requestOf(sent: SentMapping): MappingRequest {
+  return sent.allowOverlap === true
+    ? { ...sent, overlapAllowedBecause: sent.reason!.slice(0, OVERLAP_REASON_MAX) }
+    : sent;
+}
+
+const stationIdOf = ({ platformStationId, stored }: FoundMapping) =>
+  platformStationId ?? stored?.platformStationId ?? null;
+
+/** The mapping's own name after the request. Null: it shows the name of its station. */
+const nameOf = ({ householdName, stored }: FoundMapping) =>
+  householdName === undefined ? (stored?.householdName ?? null) : householdName;
+
+/** A mapping that joins a station brings its own name along. */
+function isRenamed(one: FoundMapping): boolean {
+  const isJoining = stationIdOf(one) !== one.stored?.platformStationId;
+  return nameOf(one) !== (isJoining ? null : one.stored!.householdName);
+}
+
+/** A mapping that joins a station may have its own company: the station's earlier months keep theirs. */
+function getsOtherCompany(one: FoundMapping): boolean {
+  const { stored, projectCompanyId = stored?.projectCompanyId } = one;
+  return stationIdOf(one) === stored?.platformStationId && projectCompanyId !== stored.projectCompanyId;
+}
+
+function refusalOfOwner(one: FoundMapping, station: OwnedStation | undefined) {
+  if (!station?.hasPast) return null;
+  const name = nameOf(one) ?? station.householdName;
+  if (isRenamed(one) && isOtherOwner(name, station, station.mappings)) return otherOwner(station);
+  return getsOtherCompany(one) ? otherCompany(station) : null;
+}
+
+function refusalOfOutcome(sent: SentMapping, outcome: MappingOutcome): RefusedError | null {
+  if (outcome.kind === 'REFUSED') return errorOf(outcome.refusal);
+  if (outcome.kind !== 'CHANGED') return null;
+  return sent.seen === undefined
+    ? askForBalance(outcome.before, sent)
+    : askForTerms(replacedTerms(outcome.before, outcome.after), sent.seen);
+}
+
+/** An approval can raise the opening balance, and a client that sends its own copy again would undo that (AMT-8). */
+function askForBalance(
+  { openingBalance: stored }: MappingRow,
+  { openingBalance, seenOpeningBalance }: SentMapping,
+): RefusedError | null {
+  if (openingBalance === undefined || seenOpeningBalance !== undefined) return null;
+  if (amount(stored).isZero() || amount(stored).equals(openingBalance)) return null;
+  const detail = {
+    en: `This mapping has an opening balance of ${stored}. Check that ${openingBalance} should replace it.`,
+    zh: `此站号对照已有期初余额 ${stored} 元。请确认是否改为 ${openingBalance} 元。`,
+  };
+  return unconfirmed('OPENING_BALANCE_NOT_SEEN', detail, { seenOpeningBalance: stored });
+}
+
+/** A platform sends whole mappings, and like an old ledger it may not know what a clerk has changed here (STN-9). */
+function askForTerms(replaced: SeenTerms, seen: SeenTerms): RefusedError | null {
+  const names = Object.keys(replaced) as (keyof SeenTerms)[];
+  if (names.every((name) => seen[name] === replaced[name])) return null;
+  const values = names.map((name) => `${name} ${replaced[name]}`).join(', ');
+  const detail = {
+    en: `This mapping is stored with ${values}. Check that the values of the request should replace that.`,
+    zh: `此站号对照现有的值为 ${values}。请确认是否改为请求中的值。`,
+  };
+  return unconfirmed('MAPPING_NOT_SEEN', detail, { seen: replaced });
 }
 
 export function errorOf({ kind, code, fault, remedy, members = {} }: MappingRefusal): RefusedError {

@@ -95,66 +95,69 @@ const listRoute = list('GET /station-mappings', {
   },
 });
 
-const mappingBody = z
-  .strictObject({
-    partnerOrgId: fields.id,
-    partnerStationNo: shortText(STATION_NO_LENGTH_MAX),
-    /** Null leaves the mapping incomplete: its platform station is not known yet. */
-    platformStationId: plainId.nullable().optional(),
-    platformStationNo: shortText(STATION_NO_LENGTH_MAX)
-      .optional()
-      .meta({ description: 'Our station number, as an alternative to the station’s id.' }),
-    // An existing mapping keeps the fields that are left out.
-    partnerStationId: shortText(STATION_NO_LENGTH_MAX).optional(),
-    projectCompanyId: plainId.optional().meta({
-      description:
-        'Send the project company’s id or its name. If neither is sent, a new mapping gets the company of our station.',
-    }),
-    projectCompanyName: shortText(NAME_LENGTH_MAX).optional(),
-    /** A new mapping needs it. */
-    activeFromMonth: fields.billMonth.optional(),
-    /** The last month of the mapping. Null means no end. */
-    activeToMonth: fields.billMonth.nullable().optional(),
-    returnFromMonth: fields.billMonth.optional().meta({
-      description:
-        'The station returns to this partner in this month. The ended mapping keeps its earlier months, and becomes open-ended again.',
-    }),
-    absentMonths: z.array(fields.billMonth).max(ABSENT_MONTHS_MAX).optional().meta({
-      description: 'Corrects the months between the station’s move to another partner and its return.',
-    }),
-    /** Replaces the name that the partner pushes. Null shows the pushed name again. */
-    householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
-    allowOverlap: confirms(
-      ['MAPPING_OVERLAP'],
-      z.boolean().optional(),
-      'True, with a reason: the months may overlap another partner’s mapping of the same station of ours.',
-    ),
-    paymentCycle: z
-      .enum(PAYMENT_CYCLES)
-      .nullable()
-      .optional()
-      .meta({ description: 'Null: the partner’s payment cycle applies. A change needs a reason.' }),
-    openingBalance: fields.signedAmount
-      .optional()
-      .meta({ description: 'The opening balance may be negative. A change needs a reason.' }),
-    seenOpeningBalance: confirms(
-      ['OPENING_BALANCE_NOT_SEEN'],
-      fields.signedAmount.optional(),
-      'The opening balance that you last read; needed to change one that is not 0. The change is refused if the stored balance differs, for example after an approval raised it.',
-    ),
-    reason: reasonForAudit.optional(),
-  })
-  .refine((body) => body.allowOverlap !== true || body.reason !== undefined, {
-    path: ['reason'],
-    message: message({ en: 'is required with allowOverlap', zh: '使用 allowOverlap 时必须填写' }),
-  });
+export const sentMapping = z.strictObject({
+  partnerOrgId: plainId,
+  partnerStationNo: shortText(STATION_NO_LENGTH_MAX),
+  /** Null leaves the mapping incomplete: its platform station is not known yet. */
+  platformStationId: plainId.nullable().optional(),
+  platformStationNo: shortText(STATION_NO_LENGTH_MAX)
+    .optional()
+    .meta({ description: 'Our station number, as an alternative to the station’s id.' }),
+  // An existing mapping keeps the fields that are left out.
+  partnerStationId: shortText(STATION_NO_LENGTH_MAX).optional(),
+  projectCompanyId: plainId.optional().meta({
+    description:
+      'Send the project company’s id or its name. If neither is sent, a new mapping gets the company of our station.',
+  }),
+  projectCompanyName: shortText(NAME_LENGTH_MAX).optional(),
+  /** A new mapping needs it. */
+  activeFromMonth: fields.billMonth.optional(),
+  /** The last month of the mapping. Null means no end. */
+  activeToMonth: fields.billMonth.nullable().optional(),
+  returnFromMonth: fields.billMonth.optional().meta({
+    description:
+      'The station returns to this partner in this month. The ended mapping keeps its earlier months, and becomes open-ended again.',
+  }),
+  absentMonths: z.array(fields.billMonth).max(ABSENT_MONTHS_MAX).optional().meta({
+    description: 'Corrects the months between the station’s move to another partner and its return.',
+  }),
+  /** Replaces the name that the partner pushes. Null shows the pushed name again. */
+  householdName: shortText(HOUSEHOLD_NAME_LENGTH_MAX).nullable().optional(),
+  allowOverlap: confirms(
+    ['MAPPING_OVERLAP'],
+    z.boolean().optional(),
+    'True, with a reason: the months may overlap another partner’s mapping of the same station of ours.',
+  ),
+  paymentCycle: z
+    .enum(PAYMENT_CYCLES)
+    .nullable()
+    .optional()
+    .meta({ description: 'Null: the partner’s payment cycle applies. A change needs a reason.' }),
+  openingBalance: fields.signedAmount
+    .optional()
+    .meta({ description: 'The opening balance may be negative. A change needs a reason.' }),
+  seenOpeningBalance: confirms(
+    ['OPENING_BALANCE_NOT_SEEN'],
+    fields.signedAmount.optional(),
+    'The opening balance that you last read; needed to change one that is not 0. The change is refused if the stored balance differs, for example after an approval raised it.',
+  ),
+  reason: reasonForAudit.optional(),
+});
+
+export const explainsOverlap = (body: Pick<z.output<typeof sentMapping>, 'allowOverlap' | 'reason'>) =>
+  body.allowOverlap !== true || body.reason !== undefined;
+
+export const OVERLAP_NEEDS_REASON = {
+  path: ['reason'],
+  message: message({ en: 'is required with allowOverlap', zh: '使用 allowOverlap 时必须填写' }),
+};
 
 const saveRoute = command('POST /station-mappings', {
   id: 'putStationMapping',
   summary: 'Create or change a station mapping',
   role: 'operator',
   duties: ['platform'],
-  body: mappingBody,
+  body: sentMapping.refine(explainsOverlap, OVERLAP_NEEDS_REASON),
   answer: namedSchema('WrittenStationMapping', z.strictObject(mappingFields)),
   async run({ store }, requested, { operator, response }) {
     const { isNew, mapping } = await saveMapping(store, requested, operator.name);

@@ -1,6 +1,6 @@
 /** Our own stations: number, household and default project company (STN-1). */
 import { z } from 'zod';
-import { saveStation } from '../../actions/stations/change-stations.ts';
+import { type SentStation, saveStations } from '../../actions/stations/save-stations.ts';
 import { maskedAccount } from '../../domain/masked.ts';
 import { ACCOUNT_STATUS_WORDS } from '../../domain/payees/account-words.ts';
 import { similarStationExists } from '../../domain/stations/similar-names.ts';
@@ -21,7 +21,7 @@ import { filter } from '../filters.ts';
 import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { bankAccount } from '../payees/account-view.ts';
-import { reasonForAudit } from '../reason-body.ts';
+import { authorOf, reasonForAudit } from '../reason-body.ts';
 import { type Answer, command, list, show } from '../route.ts';
 import { IS_BLANK } from '../schema-texts.ts';
 import { absentMonths, givenId, plainId, shortText, withAbsentMonths } from './fields.ts';
@@ -80,6 +80,10 @@ const changeBody = z.strictObject({
     .meta({ description: 'An alternative to the project company’s id. A new name creates a company.' }),
   reason: reasonForAudit.optional(),
 });
+
+export const newStationBody = changeBody
+  .required({ platformStationNo: true })
+  .extend({ platformStationId: givenId });
 
 const only = filter.oneOf(
   HOUSEHOLD_CASES,
@@ -208,21 +212,18 @@ const checkOwnStationNumber = command('POST /own-station-checks', {
 
 const createOwnStation = command('POST /own-stations', {
   id: 'createOwnStation',
-  summary: 'Create one of our stations',
+  summary: 'Create one of our stations; the same request again gets 200',
   role: 'operator',
   duties: ['platform'],
   status: 201,
-  body: changeBody.required({ platformStationNo: true }).extend({ platformStationId: givenId }),
+  body: newStationBody,
   answer: namedSchema('CreatedOwnStation', station.extend({ warnings: warnings.optional() })),
-  run: async ({ store }, body, { operator, language }) => {
-    const found = await findWarnings(store, body.platformStationNo, language);
-    const fields = { ...fieldsOf(body), stationNo: body.platformStationNo };
-    const requested = { isNew: true, id: body.platformStationId ?? null, fields } as const;
-    const author = { actor: operator.name, reason: body.reason ?? null };
-    const created = await getStation(
-      store,
-      await saveStation(store, requested, body.projectCompanyName, author),
-    );
+  run: async ({ store }, body, call) => {
+    const found = await findWarnings(store, body.platformStationNo, call.language);
+    const sent = sentStationOf('CREATE', body.platformStationId ?? null, body);
+    const [saved] = await saveStations(store, [sent], authorOf(call, body.reason));
+    if (saved!.outcome !== 'CREATED') call.response.status(200);
+    const created = await getStation(store, saved!.id);
     return found.length === 0 ? created : { ...created, warnings: found };
   },
 });
@@ -244,11 +245,9 @@ const changeOwnStation = command('PUT /own-stations/{id}', {
   ids: { id: notFound },
   body: changeBody,
   answer: station,
-  run: async ({ store }, body, { path, operator }) => {
-    const { platformStationId } = await getStation(store, path.id);
-    const requested = { isNew: false, id: platformStationId, fields: fieldsOf(body) } as const;
-    const author = { actor: operator.name, reason: body.reason ?? null };
-    return getStation(store, await saveStation(store, requested, body.projectCompanyName, author));
+  run: async ({ store }, body, call) => {
+    await saveStations(store, [sentStationOf('CHANGE', call.path.id, body)], authorOf(call, body.reason));
+    return getStation(store, call.path.id);
   },
 });
 
@@ -262,9 +261,14 @@ export const OWN_STATION_ROUTES = [
   changeOwnStation,
 ] as const;
 
-function fieldsOf(body: z.output<typeof changeBody>) {
+export function sentStationOf(
+  may: SentStation['may'],
+  id: string | null,
+  body: z.output<typeof changeBody>,
+): SentStation {
   const { platformStationNo: stationNo, platformStationName: name, householdName, projectCompanyId } = body;
-  return { stationNo, name, householdName, projectCompanyId };
+  const fields = { stationNo, name, householdName, projectCompanyId };
+  return { pointer: '', may, id, fields, companyName: body.projectCompanyName, mappings: [] };
 }
 
 async function getStation(db: Db, stationId: string): Promise<Answer<typeof station>> {

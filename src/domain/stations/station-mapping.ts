@@ -135,3 +135,24 @@ export function changedFields(before: MappingFields | null, after: MappingFields
 export function changesTerms(before: MappingFields, after: MappingFields): boolean {
   return before.paymentCycle !== after.paymentCycle || before.openingBalance !== after.openingBalance;
 }
+
+const SEEN_TERMS = [
+  'platformStationId',
+  'activeFromMonth',
+  'activeToMonth',
+  'paymentCycle',
+  'openingBalance',
+] as const;
+
+/** The fields of a mapping that decide what is paid, and for which station. */
+export type SeenTerms = {
+  readonly [Field in (typeof SEEN_TERMS)[number]]?: MappingFields[Field] | undefined;
+};
+
+/** The stored terms that a change replaces. A mapping's first station replaces none. */
+export function replacedTerms(before: MappingFields, after: MappingFields): SeenTerms {
+  const replaced = SEEN_TERMS.filter(
+    (field) => before[field] !== after[field] && (field !== 'platformStationId' || before[field] !== null),
+  );
+  return Object.fromEntries(replaced.map((field) => [field, before[field]]));
+}

@@ -71,8 +71,7 @@ export function judgeStation(
     const { stationNo } = requested.fields;
     if (isNoTaken) return refuse(stationNoTaken(stationNo));
     if (before !== null) return refuse(stationIdTaken(before));
-    const empty = { stationNo, name: '', householdName: null, projectCompanyId: null };
-    return { outcome: 'CREATED', before, after: changed(empty, requested.fields) };
+    return { outcome: 'CREATED', before, after: changed(EMPTY, requested.fields) };
   }
   if (before === null) return refuse(noSuchStation(requested.id));
   const after = changed(before, requested.fields);
@@ -81,6 +80,13 @@ export function judgeStation(
   if (after.stationNo !== before.stationNo && isNoTaken) return refuse(stationNoTaken(after.stationNo));
   return { outcome: 'CHANGED', before, after };
 }
+
+/** Whether creating a station with these fields gives the stored one, as when a request is repeated. */
+export function isCreatedBy(fields: StationChange, stored: StationFields): boolean {
+  return isSame(changed(EMPTY, fields), stored);
+}
+
+const EMPTY: StationFields = { stationNo: '', name: '', householdName: null, projectCompanyId: null };
 
 function changed(before: StationFields, change: StationChange): StationFields {
   const {

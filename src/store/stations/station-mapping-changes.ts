@@ -41,6 +41,16 @@ export async function listMappingsOfStations(
   );
 }
 
+/** The mappings of our stations, by any partner, oldest first. */
+export async function listMappingRows(db: Db, platformStationIds: readonly string[]): Promise<MappingRow[]> {
+  if (platformStationIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${COLUMNS} FROM ${stationMapping.by('idx_mapping_platform')}
+      WHERE ${stationMapping.platformStationId} IN (${platformStationIds})
+      ORDER BY ${stationMapping.activeFromMonth}, ${stationMapping.id}`,
+  );
+}
+
 const INSERTED_FIELDS = ['partnerOrgId', 'partnerStationNo', ...MAPPING_FIELDS] as const;
 
 /** The caller must hold the guards of both stations of each mapping: the partner's and the platform station. */

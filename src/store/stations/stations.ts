@@ -1,15 +1,21 @@
 /** Statements that create and change our own stations. */
 import { STATION_FIELDS, type Station } from '../../domain/stations/station.ts';
 import type { Db } from '../db.ts';
-import { PlatformAccount } from '../entities/income.ts';
+import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
+import { CompanyChange } from '../entities/station-history.ts';
 import { generateIds } from '../installation/generated-ids.ts';
-import { alias, insertInto, joined, sql, valueById } from '../statement.ts';
+import { alias, insertInto, joined, pick, sql, valueById } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
+import { hasChangedHands } from './periods.ts';
 
 const station = alias(PropStation, 's');
 const mapping = alias(StationMappingTable, 'm');
 const account = alias(PlatformAccount, 'a');
+const ownBill = alias(PlatformBill, 'b');
+const partnerAccount = alias(PartnerAccount, 'pa');
+const partnerBill = alias(PartnerBill, 'pb');
+const move = alias(CompanyChange, 'c');
 
 export function generateStationIds(tx: Transaction, count: number, given: readonly string[]) {
   return generateIds(tx, { table: station, id: station.id }, count, given);
@@ -63,4 +69,28 @@ export async function renumberStations(db: Db, stations: readonly Station[]): Pr
        ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.smallStationId} = ${mapping.platformStationId}
       SET ${account.smallStationNo} = ${valueById(account.smallStationId, stations, (one) => one.stationNo)}
     WHERE ${mapping.platformStationId} IN (${ids})`);
+}
+
+/** Those of the stations that have a bill of either side, even a deleted one, or a recorded sale or move (STN-8). */
+export async function listStationsWithPast(db: Db, ids: readonly string[]): Promise<string[]> {
+  if (ids.length === 0) return [];
+  const mappings = mapping.by('idx_mapping_platform');
+  const firstOfStation = sql`WHERE ${mapping.platformStationId} = ${station.id} LIMIT 1`;
+  const rows = await db.many(
+    sql`SELECT ${pick(station, 'id')} FROM ${station.by('PRIMARY')} WHERE ${station.id} IN (${ids}) AND (
+      ${hasChangedHands(sql`${station.id}`)} OR COALESCE(
+        (SELECT 1 FROM ${mappings} STRAIGHT_JOIN ${partnerAccount.by('uk_partner_account')}
+            ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+           AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
+          STRAIGHT_JOIN ${partnerBill.by('uk_partner_bill')} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
+          ${firstOfStation}),
+        (SELECT 1 FROM ${mappings} STRAIGHT_JOIN ${account.by('idx_platform_account')}
+            ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.smallStationId} = ${mapping.platformStationId}
+          STRAIGHT_JOIN ${ownBill.by('uk_platform_bill')} ON ${ownBill.customerAccountId} = ${account.id}
+          ${firstOfStation}),
+        (SELECT 1 FROM ${mappings} STRAIGHT_JOIN ${move.by('PRIMARY')}
+            ON ${move.partnerOrgId} = ${mapping.partnerOrgId} AND ${move.platformStationId} = ${mapping.platformStationId}
+          ${firstOfStation}), 0))`,
+  );
+  return rows.map(({ id }) => id);
 }

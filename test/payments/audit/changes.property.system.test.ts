@@ -69,7 +69,12 @@ function changesOf({ asLi }: Desk, company: Company, payees: readonly string[]) 
       () => company.changeTerms({ tolerance: '0.00' }),
     ),
     terms: (one: Figures) => company.changeTerms(one.term),
-    rename: changeMapping({ householdName: '别人' }),
+    rename: async (one: Figures) =>
+      attempt(`/own-stations/${(await company.mappingOf(one.no)).platformStationId}/history`, {
+        subject: 'OWNER',
+        action: 'CORRECT',
+        householdName: '别人',
+      }),
     balance: changeMapping({ openingBalance: '200.00' }),
     card: (one: Figures) => company.givePayee(one.no, 'Zhao'),
     hold: (one: Figures) => attempt(`/bank-accounts/${payees[one.no - 1]}/hold`),

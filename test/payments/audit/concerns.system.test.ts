@@ -214,7 +214,12 @@ describe('the concerns of an audit', () => {
     await givePayingAccounts(office.world.store, ['77']);
     await home.receive({ 7: RENT, 8: RENT });
     await (await submit(7)).audit();
-    await changeMapping({ householdName: '买主' });
+    await ask(office.world, `/own-stations/${home.mapping.platformStationId}/history`, {
+      subject: 'OWNER',
+      action: 'CORRECT',
+      householdName: '买主',
+      reason,
+    });
     expect(await (await submit(8)).reasons()).to.deep.equal(['OTHER_HOLDER']);
   });
 

@@ -345,14 +345,21 @@ describe('the last check before the bank', function () {
     expect((await askList(order)).body.detail).to.match(/^Lin downloaded/);
   });
 
+  const correctOwner = (company: Awaited<ReturnType<typeof submit>>['company'], householdName: string) =>
+    company.change('POST', `/own-stations/${company.id}/history`, {
+      subject: 'OWNER',
+      action: 'CORRECT',
+      householdName,
+    });
+
   it('AUD-9 OBS-4 a correction to another person’s name keeps the file back, unless the approver has confirmed it', async () => {
     for (const withPayees of [false, true]) {
       const { company, download } = await list({ withPayees });
-      await company.change('PUT', `/own-stations/${company.id}`, { householdName: '欧阳明' });
+      await correctOwner(company, '欧阳明');
       expect(await download()).to.deep.equal(['BILLS_BLOCKED', { despite: 'OWNER_IN_DOUBT:1' }]);
     }
     const { company, approve, makeList, download } = await submit();
-    await company.change('PUT', `/own-stations/${company.id}`, { householdName: '欧阳明' });
+    await correctOwner(company, '欧阳明');
     await approve(['OWNER_IN_DOUBT']);
     await makeList();
     expect(await download()).to.equal(200);
@@ -361,7 +368,7 @@ describe('the last check before the bank', function () {
   it('OBS-4 a corrected spelling of the owner’s name stops nothing', async () => {
     for (const withPayees of [false, true]) {
       const { company, download } = await list({ withPayees });
-      await company.change('PUT', `/own-stations/${company.id}`, { householdName: '户主一' });
+      await correctOwner(company, '户主一');
       expect(await download()).to.equal(200);
     }
   });

@@ -48,11 +48,11 @@ describe('payment: the scope of a selection', () => {
   };
   const listBillIds = async (path: string): Promise<string[]> =>
     (await get(path)).items.map((item: { partnerBillId: string }) => item.partnerBillId);
-  const moveStation = ({ partnerOrgId, mappings }: PayableRoofs, index: number, companyId: string) =>
-    ask(world, '/station-mappings', {
-      partnerOrgId,
-      partnerStationNo: mappings[index]!.partnerStationNo,
-      projectCompanyId: companyId,
+  const moveStation = ({ mappings }: PayableRoofs, index: number, projectCompanyId: string) =>
+    ask(world, `/own-stations/${mappings[index]!.platformStationId}/history`, {
+      subject: 'COMPANY',
+      action: 'CORRECT',
+      projectCompanyId,
       reason: 'Wrong company',
     });
 
