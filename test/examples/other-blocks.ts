@@ -18,6 +18,11 @@ const CHART_TEST = 'test/deploy/chart.deploy.ts';
 /** A test takes each of these from its page, and fills in its own addresses. */
 export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] = [
   { page: 'docs/partners/callbacks.md', part: 'standardwebhooks', test: DOCUMENTS_TEST },
+  {
+    page: 'docs/operations/admin-api.md',
+    part: 'kind=earlier-payments',
+    test: 'test/examples/changeover.system.test.ts',
+  },
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
   {
