@@ -153,6 +153,15 @@ export function benchCommand(): Command {
       ).conflicts(['ledger', 'search', 'crash', 'reports']),
     )
     .addOption(
+      scenarioOption(
+        '--stations <roofs>',
+        say({
+          en: 'instead of a month, compare sending so many stations through the API with their import as CSV',
+          zh: '不测量整月，而是比较通过 API 发送这么多个电站与以 CSV 导入的耗时',
+        }),
+      ).conflicts(['crash', 'reports', 'besideImport', 'peers']),
+    )
+    .addOption(
       new Option(
         '--peers [part]',
         say({
@@ -292,7 +301,7 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
       if (options.json === true) console.log(JSON.stringify(result, null, 2));
       return;
     }
-    if (options.ledger !== undefined || options.search !== undefined) {
+    if ((options.ledger ?? options.search ?? options.stations) !== undefined) {
       const { measureRegister } = await import('./register.ts');
       const result = await measureRegister(stack, options, log);
       if (options.json === true) console.log(JSON.stringify(result, null, 2));

@@ -138,7 +138,7 @@ export const partnerNo = (roof: number) => `XY-${String(roof + 1).padStart(7, '0
 const companyNo = (roof: number) =>
   1 + (roof % PROJECT_COMPANIES) + PROJECT_COMPANIES * Math.floor(roof / ROOFS_OF_BLOCK);
 const placeOf = (roof: number) => Math.floor(roof / PROJECT_COMPANIES) % ONE_IN;
-const holderOf = (roof: number) => `户主${roof}`;
+export const holderOf = (roof: number) => `户主${roof}`;
 const roofOf = (transfer: Transfer) => Number(transfer.户名.replace('户主', ''));
 
 export function cardOf(roof: number): string {

@@ -1,14 +1,24 @@
-/** Measures the household register: a ledger that is uploaded again unchanged, and searches among many roofs. */
+/** Measures the household register: a ledger that is uploaded again unchanged, a platform's stations, and searches. */
 import { checkFile, importFile } from '../examples/errands/errands.ts';
 import { untilIdle } from '../examples/errands/wait.ts';
 import type { ImportView } from '../src/api/imports/import-view.ts';
 import { table } from '../src/cli/output/table.ts';
-import { roofsOfBlock } from './company-files.ts';
+import { inSteps } from '../src/domain/in-steps.ts';
+import {
+  companyOf,
+  holderOf,
+  monthAt,
+  ownNo,
+  partnerNo,
+  roofsOfBlock,
+  stationsFile,
+} from './company-files.ts';
 import { type Cost, measureCost, processorMsOf } from './cost.ts';
 import { householdOf, ledgerFile, PARTNER_ID, storeHouseholds } from './register-data.ts';
 import { type BenchServer, type Servers, withServer } from './server.ts';
 
 const SEARCH_RUNS = 5;
+const STATIONS_AT_ONCE = 500;
 
 type Costs = Record<string, Cost>;
 
@@ -16,6 +26,7 @@ type Costs = Record<string, Cost>;
 export interface RegisterSizes {
   readonly ledger?: number;
   readonly search?: number;
+  readonly stations?: number;
 }
 
 export async function measureRegister(servers: Servers, sizes: RegisterSizes, log: (text: string) => void) {
@@ -47,7 +58,47 @@ export async function measureRegister(servers: Servers, sizes: RegisterSizes, lo
     const slowestMs = Math.max(...Object.values(search).map(({ tookMs }) => tookMs));
     log(`The slowest search takes ${slowestMs.toFixed(0)} ms. The goal is under 500 ms.`);
   }
-  return { ledger, search };
+  if (sizes.stations === undefined) return { ledger, search };
+  // Each way begins with an empty database.
+  const stations = {
+    ...(await run(sizes.stations, measureFile)),
+    ...(await run(sizes.stations, measureRequests)),
+  };
+  const share = stations['JSON requests']!.tookMs / stations['CSV import']!.tookMs;
+  log(`The requests take ${share.toFixed(2)} of the import. The goal is at most 1.`);
+  return { ledger, search, stations };
+}
+
+/** From the upload until the import is done. */
+async function measureFile(server: BenchServer, roofs: readonly number[]): Promise<Costs> {
+  const file = stationsFile(roofs);
+  const cost = await measureCost(server, async () => {
+    const { rows } = await importFile(server.api, `kind=stations&partner=${PARTNER_ID}`, file);
+    if (rows.CREATED !== roofs.length) throw new Error(`The import is incomplete: ${JSON.stringify(rows)}`);
+  });
+  return { 'CSV import': cost };
+}
+
+/** The stations and mappings of `stationsFile`, with one request after the other. */
+async function measureRequests(server: BenchServer, roofs: readonly number[]): Promise<Costs> {
+  const all = roofs.map((roof) => ({
+    platformStationNo: ownNo(roof),
+    householdName: holderOf(roof),
+    projectCompanyName: companyOf(roof),
+    mappings: [{ partnerOrgId: PARTNER_ID, partnerStationNo: partnerNo(roof), activeFromMonth: monthAt(0) }],
+  }));
+  const send = (expected: 'created' | 'unchanged') =>
+    measureCost(server, async () => {
+      for (const stations of inSteps(all, STATIONS_AT_ONCE)) {
+        const counts = await server.api.post<Record<typeof expected, number>>('/own-station-syncs', {
+          stations,
+        });
+        if (counts[expected] !== stations.length) throw new Error(`Not all stations are ${expected}`);
+      }
+    });
+  const first = await send('created');
+  await untilIdle(server.store);
+  return { 'JSON requests': first, 'the same requests again': await send('unchanged') };
 }
 
 /** The first import is measured until it is done. The second ends with its preview, because it has nothing to write. */
