@@ -28,7 +28,7 @@ describe('the manual’s changeover through the API', () => {
 
   async function sendPayments(replaced: Record<string, string> = {}): Promise<string> {
     const program = getBlock(PAGE, 'kind=earlier-payments', replaced);
-    const env = { ROOFTALLY_URL: system.url, ROOFTALLY_TOKEN: ADMIN_TOKEN };
+    const env = { API_URL: system.url, API_TOKEN: ADMIN_TOKEN };
     return (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { env }))
       .stdout;
   }
