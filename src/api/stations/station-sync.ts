@@ -1,6 +1,7 @@
 /** The request with which a company's own platform keeps many stations and their mappings in step (STN-9). */
 import { z } from 'zod';
-import { saveStations } from '../../actions/stations/save-stations.ts';
+import { type SavedStation, saveStations } from '../../actions/stations/save-stations.ts';
+import { ROW_OUTCOMES } from '../../domain/imports/import.ts';
 import { PAYMENT_CYCLES } from '../../domain/ledger/payment-terms.ts';
 import * as fields from '../body-fields.ts';
 import { confirms } from '../confirmations.ts';
@@ -15,7 +16,6 @@ const STATIONS_MAX = 500;
 const MAPPINGS_MAX = 10;
 /** 500 stations fit even if the JSON is indented and escapes Chinese. */
 const BODY_KIB_MAX = 1024;
-const OUTCOMES = ['CREATED', 'CHANGED', 'UNCHANGED'] as const;
 
 const mapping = sentMapping
   .omit({
@@ -74,7 +74,8 @@ export const syncOwnStations = command('POST /own-station-syncs', {
           z.strictObject({
             platformStationId: id,
             outcome: z
-              .enum(OUTCOMES)
+              .enum(ROW_OUTCOMES)
+              .exclude(['REFUSED'])
               .meta({ description: 'CHANGED also if only a mapping was created or changed.' }),
           }),
         )
@@ -93,7 +94,7 @@ export const syncOwnStations = command('POST /own-station-syncs', {
       })),
     }));
     const saved = await saveStations(store, sent, authorOf(call, reason));
-    const countOf = (wanted: (typeof OUTCOMES)[number]) =>
+    const countOf = (wanted: SavedStation['outcome']) =>
       saved.filter(({ outcome }) => outcome === wanted).length;
     return {
       created: countOf('CREATED'),
