@@ -52,6 +52,7 @@ const station = newStationBody.omit({ reason: true }).extend({
 
 export const syncOwnStations = command('POST /own-station-syncs', {
   id: 'syncOwnStations',
+  duties: ['platform'],
   summary: 'Create or change up to 500 of our stations with their mappings, all or none',
   role: 'operator',
   needsReason: true,
