@@ -195,6 +195,7 @@ describe('imports: questions', () => {
         /^UNCHANGED UNCHANGED CREATED/,
       );
       expect(await endsOf(await answer(one, { SIMILAR_NUMBER: 'take' }))).to.match(/^CREATED/);
+      await office.world.plane.ask('POST', `/imports/${one.id}/decline`, {});
     }
     expect(
       await endsOf(await check('mappings', '合作方站号,新站号', '5201,', 'XY-101,XY-0101', 'XY-102,xy-103')),

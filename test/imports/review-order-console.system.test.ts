@@ -168,6 +168,7 @@ describe('console: the order of a review', () => {
     const replaced = (await page.getByRole('link', { name: '台账.csv' }).getAttribute('href'))!;
     await upload(ledger({}, '院门朝东'));
     await takeRemark();
+    await page.getByRole('radio', { name: /关闭先前的问题/ }).click();
     await confirm();
     await page.goto(replaced);
     await page.getByText('此预览已被后来的导入取代').waitFor();

@@ -143,7 +143,7 @@ export function listReplaceable(
   { id, kind, partnerOrgId }: Pick<StoredImport, 'id' | 'kind' | 'partnerOrgId'>,
 ) {
   return db.many(
-    sql`SELECT ${pick(d, 'importId', 'lineNo', 'rowNo', 'field', 'question', 'platformStationId', 'valueDigest')},
+    sql`SELECT ${pick(d, 'importId', 'lineNo', 'rowNo', 'field', 'question', 'platformStationId', 'valueDigest', 'shown')},
                ${pick(i, 'fileDigest')}, (${IS_WAITING}) ${AS.numeric('isWaiting')},
                IF(${is(d.field, WHOLE_ROW)}, ${d.stationNo}, COALESCE(${ofStation(station.stationNo)}, ${d.stationNo})) ${AS.text('stationNo')}
           FROM ${d.by('idx_import_difference_settled')} STRAIGHT_JOIN ${i} ON ${i.id} = ${d.importId}

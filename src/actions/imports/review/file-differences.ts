@@ -35,6 +35,7 @@ export class FileDifferences {
   readonly #outdated = new Set<string>();
   readonly #codes = new Set<string>();
   readonly #subjects = new Set<string>();
+  readonly #valueDigests = new Set<string | null>();
   readonly #questions = new Map<string, AskedQuestion>();
   /** The differences that are not stored yet. The caller removes those that it stores. */
   readonly unsaved: NewDifference[] = [];
@@ -51,6 +52,11 @@ export class FileDifferences {
   /** Whether the file differs in this field of this roof. */
   has(subject: Subject): boolean {
     return [subject, { ...subject, platformStationId: null }].some((one) => this.#subjects.has(keyOf(one)));
+  }
+
+  /** Whether the file differs with the same value, in the same field of the same roof. */
+  hasValue(valueDigest: string | null): boolean {
+    return this.#valueDigests.has(valueDigest);
   }
 
   /** Whether the file has the same value, which a confirmed import has called out of date. */
@@ -100,6 +106,7 @@ export class FileDifferences {
     };
     this.unsaved.push(line);
     this.#subjects.add(keyOf(line));
+    this.#valueDigests.add(valueDigest);
     const { rows = 0, openRows = 0, differences: sums } = this.#questions.get(question.code) ?? {};
     const total = sums?.effect ?? null;
     this.#questions.set(question.code, {

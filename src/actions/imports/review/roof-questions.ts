@@ -53,8 +53,9 @@ export class RoofQuestions {
   /** By roof and row: whether one of its lines has no answer, so that the import's end leaves it waiting. */
   readonly #isOpen = new Map<string, boolean>();
   readonly #rowKeys = new Set<string>();
-  /** By the code of the question: the keys of its rows, answered or not. */
-  readonly #askedRowKeys = new Map<string, Set<string>>();
+  /** By the key of a row: the sentences of its doubts, answered or not, and of its refusal. */
+  readonly #sentences = new Map<string, Set<string>>();
+  readonly #questionsOfFile = new Set<string>();
 
   /** @param afterLineNo the import's last line from earlier checks */
   constructor(stored: StoredImport, afterLineNo: number) {
@@ -79,15 +80,25 @@ export class RoofQuestions {
     return this.#rowKeys.has(rowKey);
   }
 
-  hasAsked(rowKey: string, question: string): boolean {
-    return this.#askedRowKeys.get(question)?.has(rowKey) ?? false;
+  /** Whether this file says everything about its row that an earlier upload's line has said. */
+  repeats({ stationNo, question, shown }: Pick<NewDifference, 'stationNo' | 'question' | 'shown'>): boolean {
+    if (question === ROW_CHANGES) return this.has(stationNo);
+    if (this.#questionsOfFile.has(question)) return true;
+    const sentences = [...(this.#sentences.get(stationNo) ?? [])].sort((a, b) => b.length - a.length);
+    const rest = sentences.reduce((text, one) => text?.replaceAll(one, ''), shown?.finding.en);
+    return rest?.trim() === '';
+  }
+
+  #note(rowKey: string, ...texts: readonly Text[]): void {
+    const sentences = this.#sentences.getOrInsertComputed(rowKey, () => new Set());
+    for (const { en } of texts) sentences.add(maskCardNumbers(en));
   }
 
   /** The lines for the doubts that are no differences. A remark also counts for its owner's other roofs. */
   async linesOfDoubts(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
-    for (const { about, question } of asked)
-      if (typeof about === 'object')
-        this.#askedRowKeys.getOrInsertComputed(question.code, () => new Set()).add(keyOfRow(about.cells));
+    for (const { about, question, finding } of asked)
+      if (typeof about === 'object') this.#note(keyOfRow(about.cells), finding, question.text);
+      else if (about === 'file') this.#questionsOfFile.add(question.code);
     const stored = asked.filter((one) => typeof one.about === 'object' && waits(one));
     const rows = [...Map.groupBy(stored, ({ about }) => about as RowPlace)];
     const names = rows.map(([{ cells, likely = cells }]) => likely);
@@ -101,6 +112,7 @@ export class RoofQuestions {
       const remarks = doubts.filter(isRemark).map((one) => ofOtherRoof(one, place.stationNo));
       const others = otherRoofs.get(ids[at] ?? '') ?? [];
       for (const { otherNo } of others) this.#otherRoofNos.add(otherNo);
+      if (others.length > 0) this.#note(place.stationNo, alsoOwns(place.stationNo));
       return [
         ...this.#linesOfRoof(place, place.stationNo, doubts),
         ...others.flatMap(({ otherId, otherNo }) =>
@@ -157,6 +169,7 @@ export class RoofQuestions {
   #lineOfRow(place: Place, question: string, found: Findings, answer: string | null): NewDifference {
     this.#isOpen.set(keyOf(place), answer === null || this.#isOpen.get(keyOf(place)) === true);
     this.#rowKeys.add(place.stationNo);
+    this.#note(place.stationNo, ...found.map(({ finding }) => finding));
     return { ...place, question, field: WHOLE_ROW, valueDigest: null, shown: shownOf(found), answer };
   }
 
@@ -215,9 +228,13 @@ const keyOf = ({ platformStationId, rowNo, stationNo }: Place): string =>
 
 const isRemark = ({ item }: AnsweredDoubt): boolean => item?.households !== undefined;
 
+const alsoOwns = (stationNo: string): Text => ({
+  en: `The owner also has the roof ${stationNo}.`,
+  zh: `该户主还有电站 ${stationNo}。`,
+});
+
 function ofOtherRoof(one: AnsweredDoubt, stationNo: string): AnsweredDoubt {
-  const where = { en: `The owner also has the roof ${stationNo}.`, zh: `该户主还有电站 ${stationNo}。` };
-  return { ...one, finding: joinSentences([where, one.finding]) };
+  return { ...one, finding: joinSentences([alsoOwns(stationNo), one.finding]) };
 }
 
 /** An answer about a text, or one that leaves the row out, counts once it is imported. */

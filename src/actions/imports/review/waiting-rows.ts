@@ -70,15 +70,17 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   const covered = new Map<EarlierLine, number>();
   const kept = new Set<EarlierLine>();
   const returnedIds: string[] = [];
-  const listStopping = (found: FileDifferences) =>
-    [...covered].filter(
-      ([one]) =>
-        one.platformStationId !== null &&
-        one.field !== MISSING_ROOF &&
-        Number(one.isWaiting) === 1 &&
-        !found.isKnownOutdated(one.valueDigest) &&
-        !kept.has(one),
-    );
+  const isStopping = (one: EarlierLine, found: FileDifferences) =>
+    one.platformStationId !== null &&
+    one.field !== MISSING_ROOF &&
+    Number(one.isWaiting) === 1 &&
+    !found.isKnownOutdated(one.valueDigest);
+  const isReplaced = (one: EarlierLine, found: FileDifferences, rows: RoofQuestions) =>
+    !kept.has(one) &&
+    (covered.has(one) ||
+      (one.field === WHOLE_ROW ? rows.has(one.stationNo) : found.has(one)) ||
+      // The same file has been searched for its missing roofs again.
+      (one.field === MISSING_ROOF && isContinued));
   return {
     see(checked) {
       for (const { row, verdict } of checked) {
@@ -93,12 +95,17 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
       const withUnreadEnds = await listImportsWithUnreadEnds(db, stored.id, [...covered.keys()]);
       for (const one of covered.keys())
         if (one.field === 'lastDay' && withUnreadEnds.has(one.importId)) covered.delete(one);
-      if (isContinued) return;
-      const { differences } = asked;
-      const dropped = listStopping(differences).filter(
-        ([one]) => one.fileDigest !== stored.fileDigest && !isRaisedAgain(one, differences, rows),
+      // These files come from an earlier upload, so they are not older than it.
+      if (isContinued || isDownloadOfRefused(await headingsOf(db, stored.id))) return;
+      const { differences: found } = asked;
+      const dropped = earlier.filter(
+        (one) =>
+          isReplaced(one, found, rows) &&
+          isStopping(one, found) &&
+          one.fileDigest !== stored.fileDigest &&
+          !(one.field === WHOLE_ROW ? rows.repeats(one) : found.hasValue(one.valueDigest)),
       );
-      const rowNos = new Map(dropped.map(([{ stationNo }, rowNo]) => [stationNo, rowNo]));
+      const rowNos = new Map(dropped.map((one) => [one.stationNo, covered.get(one) ?? one.rowNo]));
       const question = questionOfDropped([...rowNos.keys()]);
       const [first] = await asked.ask(
         [...rowNos.values()].map((rowNo) => ({
@@ -107,19 +114,13 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
           about: { rowNo, cells: {} },
         })),
       );
-      if (first?.answer !== SETTLE) for (const [one] of dropped) kept.add(one);
+      if (first?.answer !== SETTLE) for (const one of dropped) kept.add(one);
     },
     async save(tx, found, rows) {
-      // The same file has been searched for its missing roofs again.
-      const isRepeated = (field: string) => field === MISSING_ROOF && isContinued;
-      const waitsAgain = (one: EarlierLine) =>
-        one.field === WHOLE_ROW ? rows.has(one.stationNo) : found.has(one);
-      const replaced = earlier.filter(
-        (one) => !kept.has(one) && (covered.has(one) || waitsAgain(one) || isRepeated(one.field)),
-      );
+      const replaced = earlier.filter((one) => isReplaced(one, found, rows));
       await settleDifferences(tx, stored.id, replaced);
       await forgetExcusedRoofs(tx, returnedIds);
-      const stopping = listStopping(found);
+      const stopping = [...covered].filter(([one]) => isStopping(one, found) && !kept.has(one));
       const stopped = new Set(stopping.length === 0 ? [] : await listStoppedBy(tx, stored.id));
       return stopping.flatMap(([{ platformStationId, stationNo, question }, rowNo]) => {
         if (stopped.has(platformStationId!)) return [];
@@ -130,14 +131,12 @@ export async function replacingEarlier(db: Db, stored: StoredImport): Promise<Re
   };
 }
 
-/** A corrected row may stop its roof for another cause. But no change of a card or rent explains a text. */
-function isRaisedAgain(one: EarlierLine, found: FileDifferences, rows: RoofQuestions): boolean {
-  if (one.field !== WHOLE_ROW) return found.has(one);
-  return (
-    rows.hasAsked(one.stationNo, one.question) ||
-    (one.question !== UNEXPLAINED_CODE && rows.has(one.stationNo))
-  );
+async function headingsOf(db: Db, importId: string): Promise<string[]> {
+  return (await findImport(db, importId))?.layout?.columns.map(({ heading }) => heading) ?? [];
 }
+
+const isDownloadOfRefused = (headings: readonly string[]): boolean =>
+  Object.values<string>(REFUSAL_HEADING).some((heading) => headings.includes(heading));
 
 /** A preview lets no money out, because its upload may still be declined. */
 const UNTIL_CONFIRMED = {
@@ -240,12 +239,11 @@ async function listEarlier(db: Db, stored: StoredImport): Promise<EarlierLine[]>
   }
   // Any column may have raised the question about a whole row, so a file with fewer columns does not settle it. Nor
   // does a download of refused rows settle a question about a title, because it has lost the titles.
-  const layoutOf = async (id: string) => (await findImport(db, id))?.layout;
-  const own = (await layoutOf(stored.id))?.columns.map(({ heading }) => heading) ?? [];
-  const isDownload = Object.values<string>(REFUSAL_HEADING).some((heading) => own.includes(heading));
+  const own = await headingsOf(db, stored.id);
+  const isDownload = isDownloadOfRefused(own);
   const [coveredIds, withTitles] = [new Set<string>(), new Set<string>()];
   for (const id of new Set(all.flatMap(({ field, importId }) => (field === WHOLE_ROW ? importId : [])))) {
-    const { columns = [], questions = [] } = (await layoutOf(id)) ?? {};
+    const { columns = [], questions = [] } = (await findImport(db, id))?.layout ?? {};
     if (columns.every(({ heading }) => own.includes(heading))) coveredIds.add(id);
     if (questions.some(({ items }) => items?.some(({ heading }) => heading === TITLE))) withTitles.add(id);
   }
