@@ -126,6 +126,44 @@ describe('results: failures that may not be final', () => {
     expect(await stateOf()).to.deep.equal(FAILED);
   });
 
+  for (const way of ['file', 'API'])
+    it(`RES-15 a failure without a cause blocks its month again when a later ${way} calls its outcome unknown`, async () => {
+      const { order, first } = await books.send(JANUARY);
+      const before = await books.company.selectable();
+      await fail(first, '');
+      expect(await books.company.selectable()).to.have.length(before.length + 1);
+      const results = [{ eventId: 'later', outcome: 'FAILED', reference: first.reference, reason: TIMEOUT }];
+      if (way === 'file') await fail(first, TIMEOUT);
+      else
+        await office.world.plane.ask('POST', `${order.path}/payment-results`, { ...order.version, results });
+      await books.work();
+      expect([(await open()).length, await books.company.selectable()]).to.deep.equal([1, before]);
+      await office.decide(await office.waiting(), way === 'file' ? 'BOOK' : 'DISMISS');
+      await books.work();
+      expect([await open(), (await books.company.selectable()).length]).to.deep.equal([
+        [],
+        before.length + 1,
+      ]);
+    });
+
+  it('RES-15 a failure beside an amount that has arrived is not final', async () => {
+    const { first, second } = await books.send(JANUARY);
+    await office.upload(fileOf(first, '失败,110.00', '交易状态,实付金额'));
+    await office.upload(fileOf(second, '失败,0.00', '交易状态,实付金额'));
+    await books.work();
+    expect(await stateOf()).to.deep.equal({ ...WAITS, failed: 1 });
+  });
+
+  it('IMP-7 IMP-70 a success beside a reason for a failure is kept, and beside another message asked about', async () => {
+    const { first, second } = await books.send(JANUARY);
+    await office.upload(fileOf(first, '成功,账户已销户'));
+    expect(await open()).to.deep.equal(['UNCLEAR UNREADABLE']);
+    const asked = await office.imports.check('kind=results', fileOf(second, '成功,清算完毕'));
+    expect(asked.questions).to.containSubset([{ code: 'UNEXPLAINED', answer: null }]);
+    const answered = await office.imports.checkAgain(asked.id, { answers: { UNEXPLAINED: 'take' } });
+    expect(answered.rows).to.include({ CREATED: 1 });
+  });
+
   it('IMP-73 RES-15 no answer about an unread column makes a timeout final', async () => {
     const { first } = await books.send(JANUARY);
     const { id } = await office.imports.check(

@@ -23,7 +23,7 @@ import {
   reportedResultOfRow,
 } from '../../../domain/payments/results/result-claim.ts';
 import * as why from '../../../domain/payments/results/result-refusals.ts';
-import { isReturnWord } from '../../../domain/payments/results/result-words.ts';
+import { findResultMeaning, isReturnWord } from '../../../domain/payments/results/result-words.ts';
 import {
   type EarlierResult,
   findFutureTime,
@@ -268,7 +268,9 @@ export function readRow(
       bankResult: newBankResult({ ...clear!, ...origin, doubt: doubts[0]?.[0] ?? 'IN_FUTURE' }),
     };
   const unreadable = { outcome: 'UNCLEAR', bankReason: cutBankReason(cells.paymentResult) } as const;
-  if (row.referredBillId !== undefined || (bill !== null && row.doubt !== undefined))
+  const contradictsItself =
+    claim.outcome === 'UNCLEAR' && findResultMeaning(cells.paymentResult ?? '') === 'PAID';
+  if (row.referredBillId !== undefined || (bill !== null && (row.doubt !== undefined || contradictsItself)))
     return { ...reading, bankResult: newBankResult({ ...unreadable, ...origin, doubt: 'UNREADABLE' }) };
   const unknown = bill === null ? readUnknown(check, row, claim, naming) : null;
   const isLost = namedAs !== undefined && unknown !== null && unknown.outcome !== 'UNCLEAR';

@@ -6,11 +6,13 @@
 import { findVoucherNo } from '../../../domain/bank/voucher-number.ts';
 import { CAME_BACK, NOT_PAID, refusalOfDoubts } from '../../../domain/imports/doubt.ts';
 import { isUndecided } from '../../../domain/imports/unread-cells.ts';
+import { amount } from '../../../domain/money.ts';
 import { speaksOfOpenOutcome } from '../../../domain/payments/results/final-reasons.ts';
 import type { ResultColumn, ResultFile, ResultRow } from '../../../domain/payments/results/result-claim.ts';
 import {
   findResultMeaning,
   isFailureReason,
+  isReturnWord,
   looksLikeResultHeading,
   splitResult,
 } from '../../../domain/payments/results/result-words.ts';
@@ -175,7 +177,22 @@ export function joinReasons(ofResult: string | null, ofColumn: string | null): s
   );
 }
 
-export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout): ResultRow {
+/**
+ * A failure beside an amount that has arrived may not be final. Some banks fill that column in every row, so it is worded
+ * as a reason, which a clerk can teach.
+ */
+function findArrivedAmount(
+  { cells }: TableRow,
+  result: string,
+  { columns }: Pick<Layout, 'columns'>,
+): string | null {
+  const { amount: ordered = null, paidAmount = null } = cells;
+  if (ordered === null || paidAmount === null || !amount(paidAmount).greaterThan(0)) return null;
+  if (isReturnWord(result) || columns.some(({ heading }) => DOWNLOAD_HEADINGS.has(heading))) return null;
+  return `${columns.find(({ name }) => name === 'paidAmount')!.heading} ${paidAmount}`;
+}
+
+export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Pick<Layout, 'columns'>): ResultRow {
   const { cells, written, faults, doubts } = row;
   const doubt = refusalOfDoubts(doubts);
   const answer = doubts?.find(({ question }) => question === CAME_BACK || question === NOT_PAID)?.answer;
@@ -185,9 +202,11 @@ export function resultRowOf(row: DoubtedRow<ResultColumn>, { columns }: Layout):
   const { paymentResult, failureReason } = resultCellsOf(row, { columns });
   // No answer about a column makes a failure final whose outcome that column calls unknown (RES-15).
   const isFailure = paymentResult !== null && findResultMeaning(paymentResult) === 'FAILED';
-  const undecided = written.find(
-    (cell, at) => isFailure && cell !== null && columns[at]?.name === null && isUndecided(cell),
-  );
+  const isOpenText = (cell: string | null, at: number) =>
+    cell !== null && columns[at]?.name === null && isUndecided(cell);
+  const undecided = isFailure
+    ? (written.find(isOpenText) ?? findArrivedAmount(row, paymentResult, { columns }))
+    : null;
   return {
     cells: {
       ...cells,

@@ -1,6 +1,7 @@
 /** The question about the unread columns of bank results and earlier payments (IMP-70). */
 import { findAnswer, KEEP, option } from '../../../domain/imports/doubt.ts';
-import { findResultMeaning } from '../../../domain/payments/results/result-words.ts';
+import { contradictsPayment } from '../../../domain/payments/results/final-reasons.ts';
+import { findResultMeaning, isFailureReason } from '../../../domain/payments/results/result-words.ts';
 import { marksUnder } from '../../../domain/payments/results/unpaid-marks.ts';
 import { allClaim, SKIP, TAKE, type UnreadColumns } from '../../imports/unexplained-columns.ts';
 import { describeHeadings, resultCellsOf } from './result-columns.ts';
@@ -13,7 +14,7 @@ const WAIT = option(
 );
 
 /** A known sign of an unpaid row has a question with fitting answers (IMP-8). */
-const marksOfUnpaid: UnreadColumns['askedElsewhere'] = ({ layout: { columns } }, at) => {
+const marksOfUnpaid: NonNullable<UnreadColumns['askedElsewhere']> = ({ layout: { columns } }, at) => {
   const marks = marksUnder(columns[at]!.heading);
   const hasResult = columns.some(({ name }) => name === 'paymentResult');
   return (cell, claim) => claim === 'PAID' && marks(cell, hasResult) !== null;
@@ -54,5 +55,13 @@ export const IN_RESULTS: UnreadColumns = {
         return meaning === 'PENDING' ? null : meaning;
       });
   },
-  askedElsewhere: marksOfUnpaid,
+  freeTexts: ['failureReason'],
+  askedElsewhere(table, at) {
+    const { layout } = table;
+    if (layout.columns[at]!.name === null) return marksOfUnpaid(table, at);
+    // Banks also write a message beside a success. The reason of a failure has its own rule (RES-15).
+    const { hasResultColumn } = describeHeadings(layout);
+    return (cell, claim) =>
+      !hasResultColumn || claim === 'FAILED' || !isFailureReason(cell) || contradictsPayment(cell);
+  },
 };

@@ -4,7 +4,7 @@
  */
 import { BANK_REASON_LENGTH_MAX } from '../../text-lengths.ts';
 import type { BankResult } from './bank-result.ts';
-import { findResultMeaning } from './result-words.ts';
+import { deniesPayment, findResultMeaning, isFailureReason } from './result-words.ts';
 
 const anyOf = (words: string) => `(?:${words.trim().split(/\s+/).join('|')})`;
 
@@ -62,7 +62,7 @@ const CODE = /(?<![a-z0-9*])(?:[a-z]{1,5}[-_])?(?=[a-z*]*\d)[a-z0-9*]+(?![a-z0-9
 const OPEN_OUTCOME = new RegExp(
   anyOf(`
     超时 逾时 超过.{0,6}时[间限] 未知 不明 不详 不确定 [未无没].{0,6}(?:响应|应答|回应|返回|回执|结果|确[认定]) 待 中断 通[讯信] 网络
-    (?:处理|进行|[支代]付|付款|交易|转账|汇款|清算|确认|核实|查询|审核|排队)中 正在 在[途路] 可能 重复 结果(?!:)
+    (?:处理|进行|[支代]付|付款|交易|转账|汇款|清算|确认|核实|查询|审核|排队)中 正在 在[途路] 可能 重复 查询后 结果(?!:)
     (?<![未不])成功 已.{0,2}(?:付(?<!止付)|到[账帐]|入[账帐]|扣|汇出|转出|发[放送出]|受理|提交|清算|完成)
     time[d\\s_-]*out unknown(?!\\s(?:account|card|beneficiary|payee)) uncertain unclear unconfirmed undetermined indeterminate
     not\\s(?:known|confirmed) no\\s(?:response|reply|answer) pending processing progress await outcome duplicate network connection
@@ -106,6 +106,11 @@ export function isKnownAsFinal(reason: string | null): boolean {
   const isCause = (clause: string) => clause.length <= CLAUSE_LENGTH_MAX && CAUSE.test(clause);
   // Spaces may also stand between two causes, as after joining two columns.
   return clauses.every(isCause) || clausesOf(text.replaceAll(' ', ',')).every(isCause);
+}
+
+/** Whether a text beside a success is understood as the reason for a failure. Any other text is asked about (IMP-70). */
+export function contradictsPayment(reason: string | null): reason is string {
+  return isFailureReason(reason) && (isKnownAsFinal(reason) || deniesPayment(reason));
 }
 
 /** Whether the reason is empty, or only repeats the failure. */

@@ -1,6 +1,7 @@
 /** Decides whether a new bank result is a duplicate, and finds its original (RES-2). `place.ts` explains the terms. */
 
 import type { BankResult, PlacedBankResult } from './bank-result.ts';
+import { isKnownAsFinal, namesNoCause } from './final-reasons.ts';
 import { type BankResultPlace, headOf, isForPerson, isUncertain } from './place.ts';
 import { isSameAmount, isSameTime } from './result-history.ts';
 import { areProvenTwo, hasSameId, isSameDay, isSameMovement } from './same-movement.ts';
@@ -11,7 +12,8 @@ type Places = readonly BankResultPlace[];
  * Tries three cases in turn: the same id, the same content, and a failure of an attempt that has already ended.
  * @returns the original; undefined if the bank result is about a new transaction
  */
-export function findOriginal(places: Places, bankResult: BankResult): BankResultPlace | undefined {
+export function findOriginal(all: Places, bankResult: BankResult): BankResultPlace | undefined {
+  const places = all.filter((one) => !callsIntoDoubt(bankResult, headOf(one)));
   // The "heads" are the stored results that are not duplicates. A duplicate whose original belongs to another bill
   // counts as a head too, because that original is not among this bill's results (RES-12).
   const heads = places.filter(({ original }) => original === null);
@@ -19,6 +21,17 @@ export function findOriginal(places: Places, bankResult: BankResult): BankResult
     findById(places, bankResult) ??
     heads.find((head) => isConfirmedBy(places, head, bankResult) && takesRepeat(heads, head, bankResult)) ??
     findEndedAttempt(places, heads, bankResult)
+  );
+}
+
+/** A failure without a cause is booked at once, and only the bank's next file may say that its outcome is unknown (RES-15). */
+function callsIntoDoubt({ outcome, doubt, bankReason }: BankResult, head: BankResultPlace): boolean {
+  if (outcome !== 'FAILED' || doubt === null || isKnownAsFinal(bankReason)) return false;
+  return (
+    head.outcome === 'FAILED' &&
+    head.status === 'BOOKED' &&
+    !head.isConfirmed &&
+    namesNoCause(head.bankReason)
   );
 }
 

@@ -2,10 +2,12 @@
  * Reads what a row in a file of payment results claims, before it is compared with its bill (PAY-14). Nothing counts as
  * paid unless the row or a person says so.
  */
+
 import type { RowRefusal } from '../../imports/import.ts';
 import { maskBankText } from '../../masked.ts';
 import { amount, moneyText } from '../../money.ts';
 import type { Text } from '../../text.ts';
+import { contradictsPayment } from './final-reasons.ts';
 import { cutBankReason } from './payment-result.ts';
 import type { ReportedResult } from './result-history.ts';
 import * as why from './result-refusals.ts';
@@ -163,7 +165,7 @@ function readOutcome(row: ResultRow, file: ResultFile): Outcome {
   if (meaning === 'FAILED') return ['FAILED'];
   // If the bank paid and then took the money back, it often says so only in another column, such as a remark.
   const denial = row.isPaidStated || row.doubt !== undefined ? undefined : row.unread.find(deniesPayment);
-  const failure = isFailureReason(failureReason) ? failureReason : denial;
+  const failure = contradictsPayment(failureReason) ? failureReason : denial;
   return failure === undefined ? ['PAID'] : ['UNCLEAR', why.paidButFailed(failure)];
 }
 

@@ -79,8 +79,8 @@ export const MISMATCH_WORDS: Words<Mismatch> = {
   },
   IN_STATEMENT: { en: 'The bank statement differs from the books', zh: '银行流水与账上不符' },
   MARKED_UNPAID: {
-    en: 'The file marks this row as unpaid or returned, or the row is struck through',
-    zh: '文件中标为未付、退回或带删除线',
+    en: 'The row is marked as unpaid or returned, is struck through, or has a value that is not understood',
+    zh: '该行标为未付或退回、带删除线，或有未被理解的内容',
   },
   OTHER_HOUSEHOLD: { en: 'The row names another household', zh: '该行的户主与电站不符' },
   AWAITS_PAYMENT: {
