@@ -32,10 +32,6 @@ import { FinalReasons, TeachFinalReason } from './final-reasons.tsx';
 /** The value of the URL's `status` parameter that shows bank results in every status. */
 const ALL = 'ALL';
 
-/** A failure that names no amount concerns the whole bill. */
-const amountOf = ({ amount, outcome, billAmount }: PaymentReport) =>
-  amount ?? (outcome === 'FAILED' ? billAmount : null);
-
 export function BankResultsPage() {
   const { unmatched: words, bankResults, filters: labels, bankResultStatuses } = useTexts();
   const formats = useFormats();
@@ -138,13 +134,13 @@ export function BankResultsPage() {
           { title: words.reported, render: (_, bankResult) => <Reported bankResult={bankResult} /> },
           {
             title: words.amount,
-            total: amountOf,
+            total: ({ amount }) => amount,
             align: 'right',
-            render: (_, one) => (
+            render: (_, { amount, wholeAmount }) => (
               <>
-                <Amount value={amountOf(one)} />
-                {one.wholeAmount === null ? null : (
-                  <div className="soft">{bankResults.whole(formats.money(one.wholeAmount))}</div>
+                <Amount value={amount} />
+                {wholeAmount === null ? null : (
+                  <div className="soft">{bankResults.whole(formats.money(wholeAmount))}</div>
                 )}
               </>
             ),
