@@ -202,8 +202,10 @@ describe('imports: the machine', () => {
     const lines = ends.map((end, at) => `S-1,2026-0${at + 1},10,${end}`);
     const file = ['合作方站号,账期,付款金额,交易状态,备注', ...lines].join('\n');
     const { id } = await imports.check(`kind=earlier-payments&partner=${partnerOrgId}`, file);
-    const codes = (await imports.rowsOf(id)).map(({ code }: { code: string | null }) => code);
-    expect(codes).to.deep.equal([null, ...Array(4).fill('RESULT_UNCLEAR'), null]);
+    const codes = async () => (await imports.rowsOf(id)).map(({ code }) => code);
+    expect(await codes()).to.deep.equal([null, ...Array(5).fill('RESULT_UNCLEAR')]);
+    await imports.checkAgain(id, { answers: { UNEXPLAINED: 'take' } });
+    expect(await codes()).to.deep.equal([null, ...Array(4).fill('RESULT_UNCLEAR'), null]);
   });
 
   it('IMP-5 the refused rows keep the cents that a format hides, and a doubtful amount stays refused', async () => {

@@ -2,7 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { findExportedHeadings } from '../../src/domain/imports/exported-headings.ts';
-import { areFreeTexts, type RowClaim, readingUnread } from '../../src/domain/imports/unread-cells.ts';
+import {
+  areFreeTexts,
+  areNames,
+  type RowClaim,
+  readingUnread,
+} from '../../src/domain/imports/unread-cells.ts';
 
 const cells = { householdName: '郑成功', rent: '286.30', amount: '286.30' };
 
@@ -28,15 +33,15 @@ describe('imports: the cells of unread columns', () => {
         '打印日期=2026-10-03 制表人=王芳 账单编号=ZD2026090001 组件数量=33 单价(元/块/年)=60 装机容量=11kW 发电量=1023.5',
         '开户行=示例农村商业银行 应付金额=286.3 扣款金额=0.00 扣款金额=- 其他=0 是否冻结=否 付款状态=未支付 状态=正常',
         '结算单号=JS001 持卡人=王小二 银行卡号=6217009900045600102 租金(大写)=贰佰捌拾陆元叁角',
-        '备注=9月租金 备注=无 审核状态=审核通过 是否发放=否 计租开始日期=2026-09-01',
+        '备注=9月租金 备注=无 审核状态=审核通过 是否已发放=否 备注=第23期租金 备注=十一月份屋顶租赁费 计租开始日期=2026-09-01',
         '结算方式=按月结算 付款方式=季付(银行转账) 支付方式=BANK_CARD_MONTHLY 金额单位=元 币种=CNY',
       ],
       figure: [
         '扣款金额=100.00 实付金额=286.30 应付金额=186.30 维修费=-50 代扣个税=¥12.5 其他=100 付款日期=2026-10-03',
-        '应付金额=0.00 实发金额=0 (F)=100.00 金额(扣款)=286.30 银行流水号=20261003000017 Withheld=100',
+        '应付金额=- 发放比例=0 应付金额=0.00 实发金额=0 (F)=100.00 金额(扣款)=286.30 银行流水号=20261003000017 Withheld=100',
       ],
       state: [
-        '领取情况=已领取 是否发放=是 是否发放=√ 付款状态=1 付款状态=0 是否有效=否 状态=作古 备注=已付现金 乡镇=已停发',
+        '领取情况=已领取 是否支付=否 发放标志=0 是否发放=是 是否发放=√ 付款状态=1 付款状态=0 是否有效=否 状态=作古 备注=已付现金 乡镇=已停发',
         '冻结状态=生效 处理=暂缓 序号=扣100 备注=本月扣款50元',
       ],
       word: [
@@ -89,6 +94,7 @@ describe('imports: the cells of unread columns', () => {
   it('IMP-72 a text stays the same value in another month, and a code or an amount in it does not', () => {
     const keyOf = (cell: string) => read('PAID', `说明=${cell}`)!.key;
     expect(keyOf('2026年9月走柜台RT000000000001')).to.equal(keyOf('2026年10月走柜台RT000000000002'));
+    expect(read('DUE', '凭证号=记-101')).to.deep.equal(read('DUE', '凭证号=记-102'));
     expect(keyOf('E0213')).not.to.equal(keyOf('E0214'));
     expect(keyOf('少发5元')).not.to.equal(keyOf('少发500元'));
   });
@@ -96,7 +102,9 @@ describe('imports: the cells of unread columns', () => {
   it('IMP-72 names and many different texts share an answer, and categories do not', () => {
     const many = Array.from({ length: 21 }, (_, at) => `第${at}区`);
     const columns = [['张伟', '李芳'], many, ['甲', '乙'], ['全额', '全额', '常规'], ['e1', 'e2']];
-    expect(columns.map(areFreeTexts)).to.deep.equal([true, true, false, false, false]);
+    const shared = columns.map((keys) => areNames(keys) || areFreeTexts('片区', keys));
+    expect(shared).to.deep.equal([true, true, false, false, false]);
+    expect(areFreeTexts('备注', many), 'each remark has its own answer').to.equal(false);
   });
 
   it('IMP-71 every heading of our exports is known, but only in an export', () => {

@@ -70,8 +70,8 @@ describe('imports: unread columns', () => {
     const first = await office.check('bills', bills('2026-03', '跟单', '张伟', '李芳'));
     expect(askedOf(first)).to.deep.equal(['跟单 张伟,李芳']);
     await office.imports.start((await answerAll(office.imports, first, 'take')).id);
-    const second = await office.check('bills', bills('2026-04', '跟单', '王强', '王强', '已付现金'));
-    expect(askedOf(second)).to.deep.equal(['跟单 已付现金']);
+    const second = await office.check('bills', bills('2026-04', '跟单', '王强', '老人作古', '已付现金'));
+    expect(askedOf(second)).to.deep.equal(['跟单 老人作古', '跟单 已付现金']);
   });
 
   it('IMP-70 a bill’s remark and payment method are stored, but wait unless they are known to be harmless', async () => {
@@ -81,6 +81,24 @@ describe('imports: unread columns', () => {
     expect(await outcomesOf(asked)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED', 'CREATED']);
     await answerAll(office.imports, asked, 'take');
     expect((await office.imports.rowsOf(asked.id))[0]!.values).to.include({ remark: '本月扣款50元' });
+  });
+
+  it('IMP-70 a footnote holds the bill that it names, a title all bills, and neither is asked about twice', async () => {
+    const file = (month: string, above: string, below: string) =>
+      [above, bills(month, '序号', '1', '2'), '', below].join('\n');
+    const named = await office.check(
+      'bills',
+      file('2026-01', '晴川2026年1月租金对账单', '注：P-QH001老人作古'),
+    );
+    expect(await outcomesOf(named)).to.deep.equal(['UNEXPLAINED', 'CREATED']);
+    const first = await office.check('bills', file('2025-11', '2025年11月租金（税已代扣）', '制表：王芳'));
+    expect(await outcomesOf(first)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED']);
+    await office.imports.start((await answerAll(office.imports, first, 'take')).id);
+    const second = await office.check(
+      'bills',
+      file('2025-12', '2025年12月租金（税已代扣）', '注：以上租金已由我司垫付'),
+    );
+    expect(askedOf(second)).to.deep.equal(['Title or note 注：以上租金已由我司垫付']);
   });
 
   it('IMP-70 an earlier payment with an unexplained value is kept for a clerk', async () => {

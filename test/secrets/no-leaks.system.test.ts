@@ -165,7 +165,7 @@ describe('secrets: a month with known account numbers', function () {
     const shifted = `合作方站号,账期,租金,卡号,备注\nXY-9,2026-10,1,000.00,${REFUSED},x`.split('\n');
     await runImport(
       'kind=bills&partner=XIANGYANG',
-      [shifted[0], ...bills.slice(1).map((line) => `${line},x`), shifted[1]].join('\n'),
+      [shifted[0], ...bills.slice(1).map((line) => `${line},无`), shifted[1]].join('\n'),
     );
     const script = join(PROJECT_FOLDER, 'examples/first-month/make-order.mjs');
     await promisify(execFile)(process.execPath, [script, rooftally.url, 'XIANGYANG', '2026-10'], {

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ABSENT_ROW_NO } from '../../domain/imports/difference.ts';
 import type { RowGroup, RowRefusal } from '../../domain/imports/import.ts';
 import { CHECK_VERSION } from '../../domain/imports/import.ts';
-import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
+import { LEDGER_KINDS, STOPPING_KINDS, STORED_BILL_CODE } from '../../domain/imports/open-questions.ts';
 import { OutlookSums } from '../../domain/imports/outlook.ts';
 import { inSteps } from '../../domain/in-steps.ts';
 import type { LongWork } from '../../engine/stage-handler.ts';
@@ -155,7 +155,8 @@ async function checkTable(
   const answered = await write((tx) => recallTableAnswers(tx, stored.id));
   const asked = new AskedQuestions(run.store, contextOf(answered));
   const { differences } = asked;
-  const stopsRoofs = LEDGER_KINDS.includes(stored.kind);
+  const isLedger = LEDGER_KINDS.includes(stored.kind);
+  const stopsRoofs = STOPPING_KINDS.includes(stored.kind);
   const earlierLines = { upToLineNo: stopsRoofs ? await findLastLineNo(run.store, stored.id) : 0 };
   const roofQuestions = new RoofQuestions(stored, earlierLines.upToLineNo);
   const found: Findings = {};
@@ -166,7 +167,8 @@ async function checkTable(
     // The questions are stored at once, because the kind may still refuse the whole file.
     async ask(doubts) {
       const all = await asked.ask(doubts);
-      const ofRows = stopsRoofs ? await roofQuestions.linesOfDoubts(run.store, all) : [];
+      const stopping = isLedger ? all : all.filter(({ question }) => question.code === STORED_BILL_CODE);
+      const ofRows = stopping.length === 0 ? [] : await roofQuestions.linesOfDoubts(run.store, stopping);
       for (const lines of inSteps([...differences.unsaved.splice(0), ...ofRows], DIFFERENCES_AT_ONCE))
         await write((tx) => roofQuestions.save(tx, lines));
       return all;
@@ -189,7 +191,7 @@ async function checkTable(
         if (verdict.failedAmount !== undefined) outlook.addFailure(verdict.failedAmount);
       checkedCount += checked.filter(({ row }) => row.rowNo !== ABSENT_ROW_NO).length;
       replacement.see(checked);
-      const lines = stopsRoofs ? await roofQuestions.linesOfVerdicts(run.store, checked, rows) : [];
+      const lines = isLedger ? await roofQuestions.linesOfVerdicts(run.store, checked, rows) : [];
       await write(async (tx) => {
         if (lines.length > 0) await roofQuestions.save(tx, lines);
         await insertImportRows(tx, stored.id, rows);

@@ -15,6 +15,7 @@ import { IN_EARLIER_PAYMENTS, IN_RESULTS } from '../payments/results/unread-paym
 import { setPaymentStop } from '../payments/stops/stop-payments.ts';
 import { billsImport } from '../pushes/import-bills.ts';
 import { periodRows } from '../pushes/periods/split-table.ts';
+import { storedBills } from '../pushes/stored-bills.ts';
 import { unpaidProposals } from '../pushes/unpaid-proposals.ts';
 import { rentPlansKind } from '../rent-plans/import/import-rent-plans.ts';
 import { ignoreOtherGridNumbers } from '../stations/import/doubts/grid-numbers.ts';
@@ -38,7 +39,13 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
     unexplainedColumns(IN_OWN_BILLS),
   ]),
   'rent-plans': { ...rentPlansKind, stopPayments, prepareTable: ignoreOtherGridNumbers },
-  bills: screened(billsImport, [unpaidProposals, periodRows, otherHouseholds, unexplainedColumns(IN_BILLS)]),
+  bills: screened(billsImport, [
+    unpaidProposals,
+    periodRows,
+    otherHouseholds,
+    unexplainedColumns(IN_BILLS),
+    storedBills,
+  ]),
   'earlier-payments': screened(
     earlierPaymentsKind,
     [unpaidRows, otherHouseholds, unexplainedColumns(IN_EARLIER_PAYMENTS)],

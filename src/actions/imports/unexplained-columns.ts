@@ -8,11 +8,19 @@ import { findExportedHeadings } from '../../domain/imports/exported-headings.ts'
 import { UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import type { Answers, Question, QuestionItem, QuestionOption } from '../../domain/imports/question.ts';
 import { itemOf, valuesOf } from '../../domain/imports/question-items.ts';
-import { isUnnamed } from '../../domain/imports/text-marks.ts';
+import { isUnnamed, showMarks, TITLE } from '../../domain/imports/text-marks.ts';
 import type { RowClaim, UnreadCell } from '../../domain/imports/unread-cells.ts';
-import { areFreeTexts, areNames, isUndecided, readingUnread } from '../../domain/imports/unread-cells.ts';
+import {
+  areFreeTexts,
+  areNames,
+  isName,
+  isUndecided,
+  keyOfTitle,
+  readingUnread,
+} from '../../domain/imports/unread-cells.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
-import type { Text } from '../../domain/text.ts';
+import { speaksOfOpenOutcome } from '../../domain/payments/results/final-reasons.ts';
+import type { Language, Text } from '../../domain/text.ts';
 import type { TableRow } from '../../files/table.ts';
 import { quotedFirst, shortened } from '../../files/table-refusals.ts';
 import type { TableInContext } from './import-kind.ts';
@@ -30,6 +38,8 @@ export interface UnreadColumns {
   readonly isOfBank?: true;
   /** The columns that are stored but take any text, such as a remark. They are asked about like unread ones. */
   readonly freeTexts?: readonly string[];
+  /** Returns a function that gives the titles and footnotes about each row in a group that are not known to be harmless. */
+  titlesIn?(...file: Parameters<DoubtFinder>): Promise<(rows: readonly TableRow[]) => Promise<string[][]>>;
   /** Returns a function that gives the claim of each row in a group, or null if the row changes nothing. */
   claimsIn(
     ...file: Parameters<DoubtFinder>
@@ -59,7 +69,8 @@ interface Mention extends UnreadCell {
 
 export function unexplainedColumns(kind: UnreadColumns): DoubtFinder {
   return async (store, partnerOrgId, table, answers = {}) => {
-    const mentions = await findMentions(kind, [store, partnerOrgId, table, answers]);
+    const file: Parameters<DoubtFinder> = [store, partnerOrgId, table, answers];
+    const mentions = [...(await findMentions(kind, file)), ...(await findTitles(kind, file))];
     const columns = [...Map.groupBy(mentions, ({ heading }) => heading).values()].filter(
       (column) => !isUnnamedListOfNames(column),
     );
@@ -118,6 +129,23 @@ async function findMentions(kind: UnreadColumns, file: Parameters<DoubtFinder>):
   return mentions;
 }
 
+async function findTitles(kind: UnreadColumns, file: Parameters<DoubtFinder>): Promise<Mention[]> {
+  const titlesOf = await kind.titlesIn?.(...file);
+  if (titlesOf === undefined) return [];
+  const keys = new Map<string, string>();
+  const mentions: Mention[] = [];
+  let position = -1;
+  for await (const rows of file[2].rows())
+    for (const titles of await titlesOf(rows)) {
+      position++;
+      for (const cell of titles) {
+        const key = keys.getOrInsertComputed(cell, keyOfTitle);
+        mentions.push({ is: 'state', key, position, heading: TITLE, cell, claim: 'DUE', result: null });
+      }
+    }
+  return mentions;
+}
+
 /** Some banks write their results without headings, and no answer about such a column can be remembered. */
 const isUnnamedListOfNames = (column: readonly Mention[]) =>
   isUnnamed(column[0]!.heading) &&
@@ -128,16 +156,22 @@ const isUnnamedListOfNames = (column: readonly Mention[]) =>
 function itemsOf(column: readonly Mention[], scope: string, answers: Answers): [QuestionItem, Mention[]][] {
   const { heading } = column[0]!;
   const codeOf = (key: string) => itemOf(heading, `${scope} ${key}`).code;
+  const words = column.flatMap(({ is, key }) => (is === 'word' ? key : []));
+  const [hasNames, isFree] = [areNames(words), areFreeTexts(heading, words)];
   const claims = [...new Set(column.map(({ claim }) => claim))];
-  const answered = claims.filter((claim) => answers[codeOf(`(word ${claim})`)]);
-  const isFree = areFreeTexts(column.flatMap(({ is, key }) => (is === 'word' ? key : [])));
-  // The counterparties of a statement are new in every month, however few they are.
-  const isOfWhole = ({ is, claim }: Mention) =>
-    is === 'figure' || (is === 'word' && (isFree || claim === 'MOVED' || answered.includes(claim)));
+  const answered = (what: string) => claims.filter((claim) => answers[codeOf(`(${what} ${claim})`)]);
+  const [ofNames, ofWords] = [answered('name'), answered('word')];
+  /** The key of the item for the whole column; null if the value has its own item. */
+  function wholeOf({ is, key, claim }: Mention): string | null {
+    if (is !== 'word') return is === 'figure' ? `(figure ${claim})` : null;
+    // The counterparties of a statement are new in every month, however few they are.
+    if (claim === 'MOVED' || ofWords.includes(claim)) return `(word ${claim})`;
+    if ((hasNames || ofNames.includes(claim)) && isName(key)) return `(name ${claim})`;
+    return isFree && !hasNames ? `(word ${claim})` : null;
+  }
+  const isOfWhole = (one: Mention) => wholeOf(one) !== null;
   // An answer about a code beside a failure says nothing about the same code beside a payment.
-  const groups = Map.groupBy(column, (one) =>
-    isOfWhole(one) ? `(${one.is} ${one.claim})` : `${one.claim} ${one.key}`,
-  );
+  const groups = Map.groupBy(column, (one) => wholeOf(one) ?? `${one.claim} ${one.key}`);
   return [...groups].map(([key, own]) => {
     const first = own[0]!;
     const { cell, claim, result } = first;
@@ -146,28 +180,32 @@ function itemsOf(column: readonly Mention[], scope: string, answers: Answers): [
       ? { ...itemOf(heading), ...valuesOf(cells, maskLongNumbers), code: codeOf(key) }
       : { ...itemOf(heading, result === null ? cell : `${cell} (${result})`), code: codeOf(key) };
     // Nobody can know in advance that a transfer with an unknown outcome has failed.
-    const isOnce = isOfWhole(first) ? isUnnamed(heading) : claim === 'FAILED' && isUndecided(cell);
+    const isOnce = isOfWhole(first)
+      ? isUnnamed(heading)
+      : claim === 'FAILED' && (isUndecided(cell) || speaksOfOpenOutcome(cell));
     return [isOnce ? { ...item, code: item.code.replace('ITEM', 'TEXT'), rememberedAs: null } : item, own];
   });
 }
 
 function questionOf({ ask, options }: UnreadColumns, headings: readonly string[]): Question {
-  const { en, zh } = quotedFirst(headings, maskLongNumbers);
+  const namesIn = (language: Language) =>
+    quotedFirst(headings, (one) => showMarks(maskLongNumbers(one), language))[language];
+  const [en, zh] = [namesIn('en'), namesIn('zh')];
   return {
     code: UNEXPLAINED_CODE,
     text: {
       en: `Rooftally has not understood ${en}. ${ask.en} The answers are remembered.`,
-      zh: `系统未能理解${zh}列的内容。${ask.zh}以后导入时会沿用这些回答。`,
+      zh: `系统未能理解${zh}的内容。${ask.zh}以后导入时会沿用这些回答。`,
     },
     options,
-    headings,
+    headings: headings.filter((heading) => heading !== TITLE),
   };
 }
 
 /** A value may be private, so only its heading is quoted (SEC-2). */
 function findingOf({ heading }: QuestionItem): Text {
   return {
-    en: `The row has a value under “${shortened(heading)}” that is not understood.`,
-    zh: `此行“${shortened(heading)}”列的内容未被理解。`,
+    en: `The row has a value under “${shortened(showMarks(heading, 'en'))}” that is not understood.`,
+    zh: `此行“${shortened(showMarks(heading, 'zh'))}”的内容未被理解。`,
   };
 }

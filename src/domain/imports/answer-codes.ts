@@ -4,7 +4,7 @@ import { isAboutWord } from './question.ts';
 /** Those of the manual. A question that a check has asked can be answered without an entry here. */
 export const QUESTION_CODES: readonly string[] = [
   ...['LIKELY_ANSWERS', 'STRUCK_THROUGH', 'UNEXPLAINED', 'STILL_BILLED', 'OTHER_HOUSEHOLD'],
-  'EARLIER_QUESTIONS',
+  ...['EARLIER_QUESTIONS', 'STORED_BILL'],
   ...['SIMILAR_NUMBER', 'SIMILAR_COMPANY', 'ODD_NUMBER', 'PROJECTS_AS_COMPANIES', 'PARTNER_NUMBER_HEADING'],
   ...['TABLE_AMOUNTS', 'TABLE_YEAR', 'TABLE_MONTH', 'SPLIT_PERIOD', 'PROPOSAL_NOT_PAID', 'EXPORT_MAY_BE_OLD'],
   ...['NOT_PAID', 'CAME_BACK', 'BEFORE_ORDER', 'HOLD_CARDS', 'HOLD_OTHER_CARDS', 'NEGATIVE_DEBITS'],

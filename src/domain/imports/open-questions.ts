@@ -5,6 +5,10 @@ import type { ImportKindName, ShownChanges } from './import.ts';
 /** The files whose rows describe roofs. In any other file, an unanswered row brings no bill or payment. */
 export const LEDGER_KINDS: readonly ImportKindName[] = ['stations', 'mappings', 'rent-plans', 'payees'];
 
+/** The only question of another file that stops a roof: a waiting row of bills may correct an unpaid bill (IMP-70). */
+export const STORED_BILL_CODE = 'STORED_BILL';
+export const STOPPING_KINDS: readonly ImportKindName[] = [...LEDGER_KINDS, 'bills'];
+
 /** A change of any other field may concern the owner, the card, the company or the rent. */
 const HARMLESS_FIELDS: readonly string[] = [...REGISTER_FIELDS, 'platformStationName', 'partnerStationId'];
 

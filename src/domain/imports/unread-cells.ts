@@ -125,15 +125,15 @@ const TICK = /[√✓✔×✗✘✕❌?]/u;
 const ZERO = /^[-+¥]*0+(\.0+)?[元%]?$/;
 const FIGURE = /^[-+(¥]*\d[\d,.:/~t年月日时分秒至-]*[元%)]?$/;
 const CHANGING =
-  /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
+  /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|[一二三四五六七八九十]{1,2}月份?|第\d{1,3}期|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
 const ABOUT_RENT = /^(光伏|屋顶|电站|农户|本[月期]|租金|租赁费?|代[发付]|转账|rent|[\p{P}\p{S}])*$/u;
 const KIND_OF_TRANSFER =
   /^(光伏|屋顶|电站|农户|本[月期]|[租薪]金|租赁费?|[代补][发付]|[转汇][账款出]|支[付出]|付款|工资|劳务费?|收益|其他|款项?|业务|批量|网银|[跨行本他]行?内?|对私|实时|普通|rent|transfer|payment|[\p{P}\p{S}\d])*$/u;
-/** A zero under such a heading says that nothing is to be paid. */
-const NET_AMOUNT = /应[付发结]|实发|净额|payable|amountdue/u;
+/** A zero or a dash under such a heading says that nothing is to be paid. */
+const NET_AMOUNT = /应[付发结]|实发|净额|(发放|支付|付款)(比例|系数)|payable|amountdue/u;
 const UNDECIDED =
-  /超时|未知|不明|不详|不确定|[未无没].{0,6}(响应|应答|回应|返回|回执)|中断|[待未](授权|审核|复核|确认|处理|核实)|处理中|在[途路]|挂[账起]|落地|time|unknown|pending/u;
-const ABOUT_MONEY = /扣|冻结|[缓停少多补][发付]|[已代]领|领取/u;
+  /超时|未知|不明|不详|不确定|[未无没].{0,6}(响应|应答|回应|返回|回执)|中断|[待未](授权|审核|复核|确认|处理|核实)|处理中|重复|已扣|在[途路]|挂[账起]|落地|time|unknown|pending/u;
+const ABOUT_MONEY = /扣|冻结|[缓停少多补垫][发付]|[已代]领|领取/u;
 
 /** Whether a text leaves open what the bank will do. */
 export const isUndecided = (cell: string): boolean =>
@@ -148,6 +148,8 @@ export function readingUnread(written: string): (cell: string, row: KnownRow) =>
   const column = describeColumn(written);
   return (cell, row) => {
     const text = plain(cell);
+    if (row.claim === 'DUE' && NET_AMOUNT.test(column.heading) && /^[-—–]$/.test(text))
+      return { is: 'figure', key: '' };
     if (NOTHING.test(text) && !TICK.test(text)) return null;
     if (column.isAboutTrouble ? SAYS_NO.test(text) : isHarmless(column, cell, row)) return null;
     return FIGURE.test(text) ? readFigure(column, text, row.claim) : readText(column, cell, row);
@@ -193,7 +195,9 @@ function isHarmless(column: Column, cell: string, row: KnownRow): boolean {
   if (claim !== 'DUE' && isUsualAtBanks(column, cell, row)) return true;
   // The cell repeats what the row says anyway.
   if (claim === 'FAILED') return column.isUnpaid(cell) !== null && !text.startsWith('待');
-  const agrees = claim === 'DUE' ? column.isUnpaid(cell) === 'not yet' : column.isPaid(cell);
+  // 否 under 是否支付 may also mean "do not pay".
+  const isNotYet = column.isUnpaid(cell) === 'not yet' && /已|未|待|paid|yet/.test(heading + text);
+  const agrees = claim === 'DUE' ? isNotYet : column.isPaid(cell);
   return agrees || isHarmlessRemark(written, cell);
 }
 
@@ -231,11 +235,12 @@ function readFigure(
 }
 
 function readText(
-  { written, hasStates, hasRemarks }: Column,
+  { written, heading, hasStates, hasRemarks }: Column,
   cell: string,
   row: KnownRow,
 ): UnreadCell | null {
-  const key = withoutChangingParts(cell, row);
+  const isSerial = heading.endsWith('号') && !hasStates && row.claim === 'DUE' && !isStatement(plain(cell));
+  const key = withoutChangingParts(isSerial ? cell.replace(/\d+/g, '0') : cell, row);
   const isPlainPurpose = ABOUT_RENT.test(key) && !TICK.test(key);
   if (isPlainPurpose && (hasRemarks || isUnnamed(written) || findPossibleReferences(cell).length > 0))
     return null;
@@ -260,15 +265,25 @@ function withoutChangingParts(cell: string, { cells }: KnownRow): string {
 
 /** More different words than these are no categories of a column. */
 const CATEGORIES_MAX = 20;
+/** Any remark may say something about the payment, so each is answered by itself while a person can still read them. */
+const REMARKS_MAX = 500;
+
+/** A rare character occurs only in names. */
+export const isName = (key: string): boolean =>
+  /^[\p{sc=Han}·]{2,}$/u.test(key) && (hasForm('person', key) || /[\u{20000}-\u{3ffff}]/u.test(key));
 
 /** @param keys of a column's words, one for each row that has one */
 export function areNames(keys: readonly string[]): boolean {
-  // A rare character occurs only in names.
-  const isName = (key: string) =>
-    /^[\p{sc=Han}·]{2,}$/u.test(key) && (hasForm('person', key) || /[\u{20000}-\u{3ffff}]/u.test(key));
   return keys.length > 1 && new Set(keys).size > keys.length * 0.8 && keys.every(isName);
 }
 
-/** Whether a column's words are names or free texts, and so need one answer for all. */
-export const areFreeTexts = (keys: readonly string[]): boolean =>
-  new Set(keys).size > CATEGORIES_MAX || areNames(keys);
+/** Whether a column has so many different words that they need one answer for all. */
+export function areFreeTexts(heading: string, keys: readonly string[]): boolean {
+  return new Set(keys).size > (describeColumn(heading).hasRemarks ? REMARKS_MAX : CATEGORIES_MAX);
+}
+
+/** @returns the part of a title or footnote that stays the same in each month */
+export const keyOfTitle = (title: string): string => withoutChangingParts(title, { claim: 'DUE', cells: {} });
+
+/** Whether a title speaks of a payment, a result, a death or a similar event. */
+export const statesSomething = (title: string): boolean => isStatement(keyOfTitle(title));

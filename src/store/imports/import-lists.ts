@@ -7,7 +7,7 @@ import {
   runTaskOf,
   stateOfImport,
 } from '../../domain/imports/import-state.ts';
-import { LEDGER_KINDS } from '../../domain/imports/open-questions.ts';
+import { LEDGER_KINDS, STOPPING_KINDS } from '../../domain/imports/open-questions.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
@@ -106,7 +106,7 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
     sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
                ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
                IF(${i.endTime} IS NULL, 0, ${countWaitingOf(i.id)}) ${AS.numeric('waitingCount')},
-               IF(${i.isComplete} = 1 AND ${is(i.kind, [...LEDGER_KINDS])}, ${countStoppedBy(i.id)}, 0) ${AS.numeric('stoppedCount')},
+               IF(${i.isComplete} = 1 AND ${is(i.kind, [...STOPPING_KINDS])}, ${countStoppedBy(i.id)}, 0) ${AS.numeric('stoppedCount')},
                IF(${i.startTime} IS NULL AND ${is(i.kind, [...LEDGER_KINDS])}, ${replacementOf(i.id)}, NULL) ${AS.textOrNull('replacedById')},
                (SELECT MAX(${same.id}) FROM ${same.by('idx_import_undone')}
                  WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},

@@ -15,6 +15,7 @@ export type CurrentBill = Picked<typeof account, 'partnerStationNo'> &
     | 'billYearMonth'
     | 'dataVersion'
     | 'partnerQueryStatus'
+    | 'paymentStatus'
     | 'ourAmounts'
     | 'raisedTo'
     | 'cutTo'
@@ -31,7 +32,7 @@ export async function listCurrentBills(
   if (stationNos.length === 0 || !(await hasBillsOfMonths(db, partnerOrgId, months))) return [];
   return db.many(
     sql`SELECT ${pick(account, 'partnerStationNo')}, ${pick(bill, 'id', 'billYearMonth', 'dataVersion', 'partnerQueryStatus')},
-               ${pick(bill, ...BILL_CONTENT, 'ourAmounts', 'raisedTo', 'cutTo')}
+               ${pick(bill, ...BILL_CONTENT, 'paymentStatus', 'ourAmounts', 'raisedTo', 'cutTo')}
           FROM ${account.by('uk_partner_account')}
           STRAIGHT_JOIN ${bill.by('uk_partner_bill')} ON ${bill.customerAccountId} = ${account.id}
          WHERE ${account.partnerOrgId} = ${partnerOrgId} AND ${account.partnerStationNo} IN (${stationNos})

@@ -6,6 +6,7 @@ import { xlsxOf } from '../../files/write-files.ts';
 import {
   CORRECTED,
   csvOf,
+  FIRST_MONTH,
   LAST_MONTH,
   type LedgerOffice,
   type LedgerRow,
@@ -134,6 +135,56 @@ describe('stations: a roof waits while its row does', () => {
       await books.start(corrected);
       expect([await books.obstacles(), await inboxOf(first)]).to.deep.equal([[PAYABLE, PAYABLE], []]);
     });
+
+  for (const [story, first, later] of [
+    ['a death by another remark', { 备注: '户主已去世' }, { 备注: '南坡屋面' }],
+    ['a mistyped end by another card', { 解约日期: '2062-10-08' }, { 银行卡号: newCard() }],
+    ['a buyer by another name', { 户主姓名: '买家' }, { 户主姓名: '前任' }],
+  ] as const)
+    it(`IMP-65 a later file does not replace ${story}, whatever is answered about its own change`, async () => {
+      const books = await begin({ 备注: '', 解约日期: '' });
+      const waiting = await books.start(await books.check([{ ...books.one, ...first }, books.other]));
+      const older = await books.check([{ ...books.one, ...later }, books.other]);
+      const differences = (await office.differencesOf(older)).map(({ code }) => [code, 'outdated']);
+      const answers = { UNEXPLAINED: 'take', ...Object.fromEntries(differences) };
+      const ended = await books.start(await office.imports.checkAgain(older.id, { answers }));
+      expect(ended.questions).to.containSubset([{ code: 'EARLIER_QUESTIONS', answer: null }]);
+      expect([await books.obstacles(), await inboxOf(waiting)]).to.deep.equal([[OPEN, PAYABLE], [1]]);
+    });
+
+  it('IMP-65 next month’s file with the same remark and buyer takes over their questions', async () => {
+    const books = await begin({ 备注: '' });
+    const rows = [
+      { ...books.one, 备注: '南坡屋面' },
+      { ...books.other, 户主姓名: '买家' },
+    ];
+    const first = await books.start(await books.check(rows));
+    const answers = { UNEXPLAINED: 'take', [`${books.prefix}2 OTHER_OWNER`]: 'outdated' };
+    const next = await books.run(rows.toReversed(), answers);
+    expect(next.questions.map(({ code }) => code)).not.to.include('EARLIER_QUESTIONS');
+    expect([await books.obstacles(), await inboxOf(first)]).to.deep.equal([[PAYABLE, PAYABLE], []]);
+  });
+
+  it('IMP-70 a correction that waits or is left out keeps back the stored bill, until that is called right', async () => {
+    const books = await begin();
+    const corrected = [
+      { 合作方站号: books.one.电站编号!, 账期: FIRST_MONTH, 租金: '120', 备注: '本月扣款80元' },
+    ];
+    const checked = await books.check(corrected, {}, 'kind=bills');
+    expect([checked.review.stoppedStations, await books.obstacles()]).to.deep.equal([1, [OPEN, PAYABLE]]);
+    const ended = await books.start(await answerItems(checked, 'skip'));
+    expect(await books.obstacles()).to.deep.equal([OPEN, PAYABLE]);
+    await decline(ended);
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+
+    const again = await books.start(await books.check(corrected, {}, 'kind=bills'));
+    expect(await books.obstacles(), 'the remark’s answer is remembered').to.deep.equal([OPEN, PAYABLE]);
+    const continued = await office.imports.drain(
+      await office.post('li', `/imports/${again.id}/continue`, {}),
+    );
+    await books.start(await office.imports.checkAgain(continued.id, { answers: { STORED_BILL: 'keep' } }));
+    expect(await books.obstacles()).to.deep.equal([PAYABLE, PAYABLE]);
+  });
 
   it('IMP-65 a change on the household’s page does not free a row that was never written', async () => {
     const books = await begin();

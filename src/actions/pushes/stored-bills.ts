@@ -1,0 +1,47 @@
+/**
+ * A row with an unexplained value may be the correction of a stored bill. While the row waits or is left out, that bill
+ * would be paid at its old amount. So the row stops its roof until a person has said that the bill is right (IMP-70).
+ */
+import { type AnsweredDoubt, type Doubt, option } from '../../domain/imports/doubt.ts';
+import { STORED_BILL_CODE } from '../../domain/imports/open-questions.ts';
+import { UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
+import { isBillMonth } from '../../domain/month.ts';
+import { listCurrentBills } from '../../store/pushes/current-bills.ts';
+import type { DoubtFinder } from '../imports/screened-kind.ts';
+
+const STORED_BILL: Doubt = {
+  question: {
+    code: STORED_BILL_CODE,
+    text: {
+      en: 'Some rows that are not imported have an earlier bill for the same month, which is not paid yet. These households are not paid until you answer. If an earlier bill is wrong, import a corrected row, or reject that bill and decline this question.',
+      zh: '部分未导入的行，同一账期已有尚未付款的账单。回答之前不会向这些农户付款。如果原账单有误，请导入更正后的行，或将原账单判为不合格后放弃此问题。',
+    },
+    options: [option('keep', 'The earlier bills are right: pay them', '原账单无误，照常付款')],
+  },
+  finding: {
+    en: 'This row is not imported, and may correct the month’s earlier bill.',
+    zh: '此行未导入，它可能是对该账期原账单的更正。',
+  },
+  isAskedIfLeftOut: true,
+};
+
+const withholds = ({ question, answer }: AnsweredDoubt): boolean =>
+  question.code === UNEXPLAINED_CODE && answer !== 'take';
+
+export const storedBills: DoubtFinder = async (store, partnerOrgId) => async (rows) => {
+  const keys = rows.map(({ doubts = [], cells: { partnerStationNo: stationNo, billYearMonth: month } }) =>
+    doubts.some(withholds) && stationNo != null && month != null && isBillMonth(month)
+      ? { stationNo, month }
+      : null,
+  );
+  const distinct = (name: 'stationNo' | 'month') => [...new Set(keys.flatMap((key) => key?.[name] ?? []))];
+  const bills = await listCurrentBills(store, partnerOrgId!, distinct('stationNo'), distinct('month'));
+  const unpaid = new Set(
+    bills
+      .filter(({ paymentStatus }) => !['PAID', 'UNQUALIFIED', 'NOT_APPLICABLE'].includes(paymentStatus))
+      .map(({ partnerStationNo, billYearMonth }) => `${billYearMonth} ${partnerStationNo}`),
+  );
+  return keys.map((key) =>
+    key !== null && unpaid.has(`${key.month} ${key.stationNo}`) ? [STORED_BILL] : [],
+  );
+};
