@@ -90,7 +90,7 @@ describe('control: roles', () => {
       [/\/(bank-accounts|bank-account-approvals|payees|paying-accounts)\b/, 'clerk'],
       [/ \/(reconciliation|bank-lines|bank-rules|bank-statements)\b/, 'clerk'],
       [/ \/(tasks|jobs|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
-      [/ \/(own-stations|own-station-checks|station-numbers|project-companies)/, 'operator'],
+      [/ \/(own-stations|own-station-(checks|syncs)|station-numbers|project-companies)/, 'operator'],
       [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
       [/ \/identities\b/, 'admin'],
       [/ \/(users|partners|program-tokens|callback)/, 'admin'],
