@@ -65,6 +65,25 @@ describe('household events: requests', () => {
     expect([await house.isStopped(), await lineOf('wang')]).to.deep.equal([false, undefined]);
   });
 
+  it('HAP-1 the requests of all stations are listed by status, also a new card that stops no payment', async () => {
+    const other = await office.makeHouse();
+    const sale = await fileId(SOLD);
+    const card = (await other.file(CLOSED, cardOf('张三'))).body.id;
+    expect(await other.isStopped()).to.equal(false);
+    const first = await office.get('/household-events?status=WAITING&limit=1');
+    const second = await office.get(`/household-events?status=WAITING&limit=1&cursor=${first.nextCursor}`);
+    expect([...first.items, ...second.items].map(({ id }) => id)).to.deep.equal([card, sale]);
+
+    await other.approve(card);
+    const newestOf = async (query: string) => (await office.get(`/household-events?${query}`)).items[0]!.id;
+    expect([
+      await newestOf('status=WAITING'),
+      await newestOf('status=DONE'),
+      await newestOf(''),
+    ]).to.deep.equal([sale, card, card]);
+    await house.approve(sale);
+  });
+
   it('HAP-2 the stop cannot be lifted while a sale or a death awaits approval', async () => {
     const lift = () =>
       office.world.plane.ask('PUT', `${house.path}/payment-stop`, { stopped: false, reason: 'Settled' });

@@ -101,6 +101,7 @@ describe('control: lists by pasted station numbers', () => {
     ['/bank-accounts', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
     ['/overpayment-settlements', 'partnerBillId', (made: RelatedRows) => [made.billId]],
     ['/owner-decisions', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
+    ['/household-events', 'platformStationId', (made: RelatedRows) => [made.platformStationId]],
     ['/operations', 'target', (made: RelatedRows) => [...made.targets]],
   ] as const)
     it(`CON-11 ${list} returns the rows of these stations, and none of another partner with the same number`, async () => {

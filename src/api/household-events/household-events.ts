@@ -13,6 +13,7 @@ import { fileEvent } from '../../actions/household-events/file-event.ts';
 import { noSuchEvent } from '../../actions/household-events/refusals.ts';
 import { PERSON_ROLES, shownOf } from '../../domain/household-events/event-money.ts';
 import {
+  HOUSEHOLD_EVENT_STATUS_WORDS,
   HOUSEHOLD_EVENT_STATUSES,
   PAID_TO_SELLER_CHOICES,
   UNPROPOSED_CHOICES,
@@ -21,17 +22,24 @@ import { maskPersonalNumbers } from '../../domain/masked.ts';
 import { warningsOf } from '../../domain/payees/bank-account.ts';
 import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../domain/stations/station.ts';
 import type { Db } from '../../store/db.ts';
-import { listEventsOfStation, type StoredEvent } from '../../store/household-events/household-events.ts';
+import {
+  listEvents,
+  listEventsOfStation,
+  type StoredEvent,
+} from '../../store/household-events/household-events.ts';
 import { instantOrNull, isoInstant } from '../../store/instant.ts';
 import { findLastHousehold } from '../../store/payees/account-lists.ts';
 import { loadStations } from '../../store/stations/station-lists.ts';
 import * as fields from '../body-fields.ts';
 import { confirms } from '../confirmations.ts';
 import { id, instant, money, namedSchema, text } from '../fields.ts';
+import { filter } from '../filters.ts';
+import { column } from '../headings.ts';
+import { pageOf, readIdCursor } from '../list-parameters.ts';
 import { accountWarning } from '../payees/account-view.ts';
 import { acceptedWarnings, accountFields } from '../payees/bank-accounts.ts';
 import { authorOf } from '../reason-body.ts';
-import { type Answer, command, show } from '../route.ts';
+import { type Answer, command, list, show } from '../route.ts';
 import { historyChange, historyChangeOf } from '../stations/history.ts';
 import { notFound } from '../stations/stations.ts';
 
@@ -173,6 +181,34 @@ async function previewOf(
   };
 }
 
+const listAll = list('GET /household-events', {
+  id: 'listHouseholdEvents',
+  summary: 'List the reported sales, deaths and closed cards of all stations, newest first',
+  duties: ['platform', 'approval'],
+  filters: {
+    status: filter.oneOf(HOUSEHOLD_EVENT_STATUSES, 'Only requests with this status.'),
+    stationSelection: filter.stationSelection,
+  },
+  item: event,
+  pageName: 'HouseholdEventPage',
+  file: {
+    name: { en: 'household-events', zh: '农户变更' },
+    columns: [
+      'platformStationId',
+      column('ownerName', 'Owner', '户主'),
+      'reason',
+      'status',
+      column('requestedBy', 'Requested by', '申请人'),
+      'createTime',
+    ],
+    words: { status: HOUSEHOLD_EVENT_STATUS_WORDS },
+  },
+  async read({ store }, given, { cursor, limit }) {
+    const events = await listEvents(store, given, { beforeId: readIdCursor(cursor), limit: limit + 1 });
+    return pageOf(events, limit, (last) => last.id, viewOf);
+  },
+});
+
 const showEvents = show('GET /own-stations/{id}/household-events', {
   id: 'showHouseholdEvents',
   summary: 'Show the reported sales, deaths and closed cards of one of our stations, newest first',
@@ -277,6 +313,7 @@ const reveal = command('POST /household-events/{id}/reveal', {
 });
 
 export const HOUSEHOLD_EVENT_ROUTES = [
+  listAll,
   showEvents,
   previewNew,
   file,

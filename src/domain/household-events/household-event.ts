@@ -1,4 +1,5 @@
 /** A sale, a death or a closed card, as a clerk reports it (HAP-1). */
+
 import type { AccountDetails } from '../payees/bank-account.ts';
 import type { Words } from '../words.ts';
 
@@ -15,6 +16,12 @@ export const HOUSEHOLD_EVENT_WORDS: Words<Happening['kind']> = {
 /** A withdrawn request is `REJECTED` too. */
 export const HOUSEHOLD_EVENT_STATUSES = ['WAITING', 'DONE', 'REJECTED'] as const;
 export type HouseholdEventStatus = (typeof HOUSEHOLD_EVENT_STATUSES)[number];
+
+export const HOUSEHOLD_EVENT_STATUS_WORDS: Words<HouseholdEventStatus> = {
+  WAITING: { en: 'Awaiting approval', zh: '待批准' },
+  DONE: { en: 'Done', zh: '已完成' },
+  REJECTED: { en: 'Rejected', zh: '已驳回' },
+};
 
 /** For the buyer's rent that the seller has got. */
 export const PAID_TO_SELLER_CHOICES = ['SETTLED', 'PAY_RIGHT_OWNER', 'LATER'] as const;

@@ -1,7 +1,9 @@
 /** Reads and writes household events. A writer holds the guard of the platform station. */
 import type { Db } from '../db.ts';
 import { HouseholdEvent } from '../entities/household-event.ts';
-import { alias, assign, insertInto, is, pick, type RowOf, sql } from '../statement.ts';
+import type { IdPageRequest } from '../lists/id-page.ts';
+import { byPlatformStations } from '../lists/of-stations.ts';
+import { alias, assign, insertInto, is, pick, type RowOf, sql, where } from '../statement.ts';
 import { jsonOrNull } from '../text-in-sql.ts';
 
 const e = alias(HouseholdEvent, 'e');
@@ -29,6 +31,23 @@ export function listWaitingEvents(db: Db): Promise<StoredEvent[]> {
   return db.many(
     sql`SELECT ${EVENT} FROM ${e.by('idx_household_event_status')}
          WHERE ${is(e.status, 'WAITING')} ORDER BY ${e.id} LIMIT ${LISTED_MAX}`,
+  );
+}
+
+/** Newest first. */
+export function listEvents(
+  db: Db,
+  { status, stationSelection }: { status: StoredEvent['status'] | null; stationSelection: string | null },
+  { beforeId, limit }: IdPageRequest,
+): Promise<StoredEvent[]> {
+  const from =
+    stationSelection === null
+      ? e.by(status === null ? 'PRIMARY' : 'idx_household_event_status')
+      : byPlatformStations(stationSelection, e.by('idx_household_event_station'), e.platformStationId);
+  return db.many(
+    sql`SELECT ${EVENT} FROM ${from}
+        ${where([status && is(e.status, status), beforeId === null ? null : sql`${e.id} < ${beforeId}`])}
+        ORDER BY ${e.id} DESC LIMIT ${limit}`,
   );
 }
 

@@ -22,6 +22,7 @@ import {
   TaskStopRequest,
 } from '../../../src/store/entities/engine.ts';
 import { Callback, CallbackDelivery, PublishedEvent } from '../../../src/store/entities/event.ts';
+import { HouseholdEvent } from '../../../src/store/entities/household-event.ts';
 import { FileImport, FileImportRow } from '../../../src/store/entities/import.ts';
 import {
   PartnerAccount,
@@ -90,6 +91,7 @@ export const ConsoleSessions = alias(ConsoleSession);
 export const Credentials = alias(PartnerCredentialTable);
 export const Differences = alias(IncomeDifference);
 export const DoublePaymentApprovals = alias(DoublePaymentApproval);
+export const HouseholdEvents = alias(HouseholdEvent);
 export const OwnerDecisions = alias(OwnerDecision);
 export const Settlements = alias(OverpaymentSettlement);
 export const EarlierPayments = alias(EarlierPayment);

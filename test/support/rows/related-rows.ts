@@ -11,6 +11,7 @@ import {
   DoublePaymentApprovals,
   EarlierPayments,
   Handovers,
+  HouseholdEvents,
   Mappings,
   OrderBills,
   Orders,
@@ -183,6 +184,14 @@ export async function makeRelatedRows(store: Store) {
     warnings: '[]',
     reason: 'agreed',
     status: 'PENDING',
+    requested_by: 'Lin',
+  });
+  await insertRow(store, HouseholdEvents, {
+    platform_station_id: platformStationId,
+    owner_id: 0,
+    happening: JSON.stringify({ kind: 'CARD_CLOSED', ownerId: null }),
+    reason: 'closed',
+    status: 'REJECTED',
     requested_by: 'Lin',
   });
   await insertRow(store, OwnerDecisions, {
