@@ -23,6 +23,11 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
     part: 'kind=earlier-payments',
     test: 'test/examples/changeover.system.test.ts',
   },
+  ...['tokens create', 'run.mjs'].map((part) => ({
+    page: 'docs/operations/own-systems.md',
+    part,
+    test: 'test/examples/own-systems.system.test.ts',
+  })),
   { page: 'docs/operations/messages.md', part: 'ROOFTALLY_WEBHOOKS=', test: DOCUMENTS_TEST },
   { page: 'docs/operations/messages.md', part: 'test-webhooks', test: DOCUMENTS_TEST },
   {
@@ -75,6 +80,7 @@ export const RUN_BY_A_TEST: readonly (OtherBlock & { readonly test: string })[] 
 export const TRANSLATED_PAGES: readonly string[] = [
   'docs/operations/install.zh-CN.md',
   'docs/operations/backup.zh-CN.md',
+  'docs/operations/own-systems.zh-CN.md',
 ];
 
 const SCRIPTS =
