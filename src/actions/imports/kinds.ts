@@ -24,6 +24,7 @@ import { unexplainedCells } from '../stations/import/doubts/unexplained-cells.ts
 import { mappingsKind } from '../stations/import/import-mappings.ts';
 import { ownBillsKind } from '../stations/import/import-own-bills.ts';
 import { stationsKind } from '../stations/import/import-stations.ts';
+import { billTitles } from './bill-titles.ts';
 import type { ImportKind } from './import-kind.ts';
 import { screened } from './screened-kind.ts';
 import { unexplainedColumns } from './unexplained-columns.ts';
@@ -36,14 +37,14 @@ export const KINDS: Readonly<Record<ImportKindName, ImportKind>> = {
   mappings: { ...mappingsKind, stopPayments },
   'own-bills': screened({ ...ownBillsKind, prepareTable: ignoreOtherGridNumbers }, [
     otherHouseholds,
-    unexplainedColumns(IN_OWN_BILLS),
+    unexplainedColumns({ ...IN_OWN_BILLS, titlesIn: billTitles }),
   ]),
   'rent-plans': { ...rentPlansKind, stopPayments, prepareTable: ignoreOtherGridNumbers },
   bills: screened(billsImport, [
     unpaidProposals,
     periodRows,
     otherHouseholds,
-    unexplainedColumns(IN_BILLS),
+    unexplainedColumns({ ...IN_BILLS, titlesIn: billTitles }),
     storedBills,
   ]),
   'earlier-payments': screened(

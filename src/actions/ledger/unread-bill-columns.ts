@@ -1,9 +1,5 @@
 /** The question about the unread columns of a partner's bills, and of our own (IMP-70). */
-import { quotesTitle } from '../../domain/imports/text-marks.ts';
-import { statesSomething } from '../../domain/imports/unread-cells.ts';
 import { allClaim, SKIP, TAKE, type UnreadColumns } from '../imports/unexplained-columns.ts';
-import { findStationIds } from '../stations/find-named.ts';
-import { readingTitles } from '../stations/import/doubts/title-texts.ts';
 import { isUnpaidProposal } from './bill-table.ts';
 
 export const IN_OWN_BILLS: UnreadColumns = {
@@ -13,25 +9,6 @@ export const IN_OWN_BILLS: UnreadColumns = {
   },
   options: [TAKE, SKIP],
   claimsIn: allClaim('DUE'),
-  async titlesIn(store, partnerOrgId, table) {
-    const titles = await readingTitles(store, partnerOrgId, table);
-    const judged = new Map<string, boolean>();
-    const isAsked = (title: string) =>
-      quotesTitle(title) || judged.getOrInsertComputed(title, statesSomething);
-    return async (rows) => {
-      const general = (await titles.ofRows(rows)).map((own) => own.filter(isAsked));
-      const naming = [...titles.stationIds];
-      if (naming.length === 0) return general;
-      const ids = await findStationIds(
-        store,
-        partnerOrgId,
-        rows.map(({ cells }) => cells),
-      );
-      const namesRow = (at: number) =>
-        naming.flatMap(([title, named]) => (named.includes(ids[at]!) ? title : []));
-      return general.map((own, at) => [...new Set([...own, ...namesRow(at)])]);
-    };
-  },
 };
 
 export const IN_BILLS: UnreadColumns = {
