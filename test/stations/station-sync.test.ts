@@ -4,6 +4,7 @@ import { expect } from 'chai';
 import { saveStations } from '../../src/actions/stations/save-stations.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { WatchedStore } from '../support/database/watched-store.ts';
+import { cardNo } from '../support/rows/payees.ts';
 import { ask, JANUARY, makePayableRoofs, openPayments, type Payments } from '../support/worlds/payments.ts';
 import { acceptPush, bill } from '../support/worlds/stages.ts';
 
@@ -242,6 +243,13 @@ describe('stations: kept in step by a platform', () => {
       const mapping = { ...made.key, partnerStationId: '', platformStationId: id };
       await acceptPush(world.store, first, [{ mapping, bills: [bill(JANUARY)] }]);
       await world.stages.turnsUpTo('bill-snapshot', first);
+      return { ...made, id };
+    },
+    'only a payee': async () => {
+      const made = newStation();
+      const id = await idOf(made.sent);
+      const card = { holder: made.sent.householdName, accountNo: cardNo(1), bankName: '示例银行' };
+      await ask(world, `/own-stations/${id}/payees`, { ...card, fromMonth: JANUARY });
       return { ...made, id };
     },
     'a recorded move': async () => {

@@ -7,7 +7,7 @@ import { listStationsWithPast } from '../../store/stations/stations.ts';
 export interface OwnedStation extends StoredStation {
   /** Oldest first. */
   readonly mappings: readonly MappingRow[];
-  /** It has bills, or a recorded sale or move. */
+  /** It has bills, a payee, or a recorded sale or move. */
   readonly hasPast: boolean;
 }
 

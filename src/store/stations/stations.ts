@@ -1,11 +1,12 @@
 /** Statements that create and change our own stations. */
 import { STATION_FIELDS, type Station } from '../../domain/stations/station.ts';
 import type { Db } from '../db.ts';
+import { BankAccount } from '../entities/bank-account.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import { CompanyChange } from '../entities/station-history.ts';
 import { generateIds } from '../installation/generated-ids.ts';
-import { alias, insertInto, joined, pick, sql, valueById } from '../statement.ts';
+import { alias, insertInto, is, joined, pick, sql, valueById } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 import { hasChangedHands } from './periods.ts';
 
@@ -15,6 +16,7 @@ const account = alias(PlatformAccount, 'a');
 const ownBill = alias(PlatformBill, 'b');
 const partnerAccount = alias(PartnerAccount, 'pa');
 const partnerBill = alias(PartnerBill, 'pb');
+const card = alias(BankAccount, 'card');
 const move = alias(CompanyChange, 'c');
 
 export function generateStationIds(tx: Transaction, count: number, given: readonly string[]) {
@@ -71,7 +73,7 @@ export async function renumberStations(db: Db, stations: readonly Station[]): Pr
     WHERE ${mapping.platformStationId} IN (${ids})`);
 }
 
-/** Those of the stations that have a bill of either side, even a deleted one, or a recorded sale or move (STN-8). */
+/** Those of the stations that have a bill of either side, even a deleted one, a payee, or a recorded sale or move (STN-8). */
 export async function listStationsWithPast(db: Db, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   const mappings = mapping.by('idx_mapping_platform');
@@ -90,7 +92,9 @@ export async function listStationsWithPast(db: Db, ids: readonly string[]): Prom
           ${firstOfStation}),
         (SELECT 1 FROM ${mappings} STRAIGHT_JOIN ${move.by('PRIMARY')}
             ON ${move.partnerOrgId} = ${mapping.partnerOrgId} AND ${move.platformStationId} = ${mapping.platformStationId}
-          ${firstOfStation}), 0))`,
+          ${firstOfStation}),
+        (SELECT 1 FROM ${card.by('idx_bank_account_subject')}
+          WHERE ${is(card.kind, 'PAYEE')} AND ${card.subjectId} = ${station.id} LIMIT 1), 0))`,
   );
   return rows.map(({ id }) => id);
 }
