@@ -161,7 +161,7 @@ describe('control: tokens that are limited to a duty', () => {
     }
   });
 
-  it('USR-24 USR-25 the three systems pay a month and record a sale, each with only its own token', async () => {
+  it('USR-24 USR-25 USR-27 the three systems pay a month and record a sale, each with only its own token', async () => {
     const [platform, approval] = [clerk.withToken(tokens.platform), clerk.withToken(tokens.approval)];
     const treasury = clerk.withToken(await createToken('funds', 'treasury'));
     const itemsOf = async (api: AdminClient, path: string) =>
@@ -253,6 +253,21 @@ describe('control: tokens that are limited to a duty', () => {
     const [{ id: eventId }] = (await approval.get<UnknownBody>(`${station}/household-events`)).events;
     await approval.post(`/household-events/${eventId}/approve`, {});
     expect(await platform.get(station)).to.include({ householdName: '李秀兰' });
+
+    for (const edit of [{ action: 'TAKE_BACK' }, { action: 'CORRECT', fromMonth: '2026-12' }]) {
+      const body = JSON.stringify({ subject: 'OWNER', period: '2026-10', ...edit, reason: 'Not sold' });
+      expect((await ask('platform', 'POST', `${API}${station}/history`, body)).body.code).to.equal(
+        'DUTY_MISSING',
+      );
+    }
+    const late = await checkFile(
+      platform,
+      'kind=earlier-payments&partner=XIANGYANG',
+      '合作方站号,账期,已付金额\nXY-102,2026-11,50.00\n',
+    );
+    expect((await ask('platform', 'POST', `${API}/imports/${late}/start`)).body.code).to.equal(
+      'CHANGEOVER_ENDED',
+    );
 
     // The platform withdraws its own entries, and only the approval system rejects those of others.
     const card = {

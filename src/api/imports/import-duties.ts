@@ -4,7 +4,9 @@ import { KINDS } from '../../actions/imports/kinds.ts';
 import type { ImportKindName } from '../../domain/imports/import.ts';
 import type { Duty } from '../../domain/users/duty.ts';
 import { RefusedError } from '../../errors/errors.ts';
+import type { Db } from '../../store/db.ts';
 import type { ShownImport } from '../../store/imports/import-lists.ts';
+import { listOrders } from '../../store/payments/session-and-order-lists.ts';
 import { checkRole } from '../access/require-role.ts';
 import type { Call } from '../route.ts';
 
@@ -41,5 +43,23 @@ export function checkImporter(
   throw new RefusedError('forbidden', 'NOT_YOUR_IMPORT', {
     en: `Your token is limited to the duty "${operator.duty}", so it can change only its own imports.`,
     zh: '您的令牌仅限一项职责，只能处理它自己上传的文件。',
+  });
+}
+
+/**
+ * The platform's earlier payments are for the changeover. Afterwards, such a file could call a failed transfer paid (USR-27).
+ * @throws RefusedError `CHANGEOVER_ENDED`
+ */
+export async function checkChangeover(
+  db: Db,
+  { operator }: Sender,
+  { kind, partnerOrgId }: Pick<ShownImport, 'kind' | 'partnerOrgId'>,
+): Promise<void> {
+  if (operator.duty === undefined || kind !== 'earlier-payments') return;
+  const filter = { partnerOrgId, status: null, stationSelection: null, steps: null };
+  if ((await listOrders(db, filter, { beforeId: null, limit: 1 })).items.length === 0) return;
+  throw new RefusedError('forbidden', 'CHANGEOVER_ENDED', {
+    en: 'A limited token records earlier payments only for a partner that has no payment order yet. Name that partner in the upload, or let a clerk import the file.',
+    zh: '仅限一项职责的令牌只能为尚无付款单的合作方录入历史付款。请在上传时指定该合作方，或由财务人员导入此文件。',
   });
 }

@@ -23,7 +23,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { reasonForAudit } from '../reason-body.ts';
 import { type Call, command, list, show, upload } from '../route.ts';
-import { checkImporter, checkReader } from './import-duties.ts';
+import { checkChangeover, checkImporter, checkReader } from './import-duties.ts';
 import { givenAnswers } from './import-questions.ts';
 import {
   accountName,
@@ -225,6 +225,7 @@ const start = command('POST /imports/{id}/start', {
     const { path, request, operator, language } = call;
     const stored = await getImport(store, path.id);
     checkImporter(call, stored);
+    if (stored.startedBy === null) await checkChangeover(store, call, stored);
     const { id, kind, rows, consequences, undoesImportId } = importView(store, stored, call);
     const { needsReason, needsReasonToChange } = KINDS[kind];
     // Plans write our bills, also if they stand in a file of stations.

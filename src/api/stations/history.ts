@@ -1,4 +1,5 @@
 /** The owners and project companies of one of our stations over time, and their changes (HIS-1, HIS-2). */
+
 import { z } from 'zod';
 import { previewHistory, saveHistory } from '../../actions/stations/change-history.ts';
 import { payeesToHold } from '../../actions/stations/money-of-owners.ts';
@@ -12,6 +13,7 @@ import {
 import { HOUSEHOLD_NAME_LENGTH_MAX } from '../../domain/stations/station.ts';
 import { listHistories } from '../../store/stations/history.ts';
 import { listCompanyNames } from '../../store/stations/station-lists.ts';
+import { checkRole } from '../access/require-role.ts';
 import * as fields from '../body-fields.ts';
 import { id, money, month, namedSchema, text } from '../fields.ts';
 import { reasonForAudit } from '../reason-body.ts';
@@ -182,10 +184,14 @@ const changeHistory = command('POST /own-stations/{id}/history', {
   ids: { id: notFound },
   body: editFields.extend({ reason: reasonForAudit }).superRefine(checkFields),
   answer: historyChange,
-  run: async ({ store }, body, { path, operator }) =>
-    historyChangeOf(
-      await saveHistory(store, requestOf(path.id, body), { actor: operator.name, reason: body.reason }),
-    ),
+  async run({ store }, body, { path, operator, request }) {
+    // These give months to an owner whose card is approved already, so they could undo an approved sale (USR-27).
+    const movesSale =
+      body.action === 'TAKE_BACK' || (body.action === 'CORRECT' && body.fromMonth !== undefined);
+    if (body.subject === 'OWNER' && movesSale) checkRole(request, 'operator');
+    const author = { actor: operator.name, reason: body.reason };
+    return historyChangeOf(await saveHistory(store, requestOf(path.id, body), author));
+  },
 });
 
 export const HISTORY_ROUTES = [showHistory, previewChange, changeHistory] as const;
