@@ -128,6 +128,8 @@ describe('stations: API', () => {
       409,
       'COMPANY_EXISTS',
     ]);
+    const same = { projectCompanyId: other.projectCompanyId, projectCompanyName: 'Other' };
+    expect(await must('POST', '/project-companies', same)).to.include(same);
     expect(await must('PUT', path, { projectCompanyName: 'Renamed' })).to.include({
       stationCount: 2,
       mappingCount: 1,

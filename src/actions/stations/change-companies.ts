@@ -28,7 +28,7 @@ export interface WantedCompany {
   readonly name: string;
 }
 
-/** @throws RefusedError if the name or the id is taken */
+/** A repeated request with an id changes nothing. @throws RefusedError if the name or the id is taken otherwise */
 export function createCompany(store: Store, wanted: WantedCompany, author: Author): Promise<ProjectCompany> {
   return store.transaction('create project company', async (tx) => {
     const { id, name } = wanted;
@@ -36,6 +36,8 @@ export function createCompany(store: Store, wanted: WantedCompany, author: Autho
       ...(await listCompaniesNamed(tx, [name])),
       ...(await listCompanies(tx, id === null ? [] : [id])),
     ];
+    const same = taken.find((one) => one.id === id && one.name === name);
+    if (same !== undefined) return same;
     const [created] = taken.length > 0 ? [] : await insertCompanies(tx, [wanted], author);
     if (created === undefined) throw companyExists(taken[0] ?? wanted);
     return created;

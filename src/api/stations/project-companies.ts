@@ -51,7 +51,7 @@ const listCompanies = list('GET /project-companies', {
 
 const addCompany = command('POST /project-companies', {
   id: 'createProjectCompany',
-  summary: 'Create a project company',
+  summary: 'Create a project company; the same request with an id can be repeated',
   role: 'operator',
   duties: ['platform'],
   status: 201,
