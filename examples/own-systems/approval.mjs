@@ -30,8 +30,8 @@ export class ApprovalSystem {
     if (step !== 'AUDIT') return;
     const path = `/payment-orders/${paymentOrderId}`;
     for (;;) {
-      const { orderNo, amount, auditStatus, concerns } = await this.#api.get(path);
-      if (auditStatus !== 'PENDING') return;
+      const { orderNo, amount, step: now, concerns } = await this.#api.get(path);
+      if (now !== 'AUDIT') return;
       const reasons = concerns.reasons.map(({ reason }) => reason);
       if (!(await this.#askApprover(`order ${orderNo} of ${amount}`, reasons))) return;
       try {
