@@ -81,6 +81,8 @@ export interface RowPlace {
   readonly cells: RowNames;
   /** While the row's number is in doubt: the names of the stored roof that it resembles. */
   readonly likely?: RowNames;
+  /** All values of a row that a doubt keeps from being compared with the books. */
+  readonly values?: Readonly<Record<string, string | null>>;
 }
 
 export type RowNames = Partial<

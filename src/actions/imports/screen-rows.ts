@@ -60,7 +60,7 @@ export async function screenRows<Row extends DoubtedRow>(
       const own = isWanted(row) ? decidingAmong(found[at]!) : [HANDLED_BEFORE];
       if (own.length > 0) doubts.set(start + at, own);
       if (own.length === 0 || own[0] === HANDLED_BEFORE) return [];
-      const about = placeOf(withDoubts(row, own));
+      const about = { ...placeOf(withDoubts(row, own)), values: row.cells };
       return own.map((one) => ({ ...one, about }));
     });
     await context.ask(asked);

@@ -139,6 +139,7 @@ describe('stations: a roof waits while its row does', () => {
   for (const [story, first, later] of [
     ['a death by another remark', { 备注: '户主已去世' }, { 备注: '南坡屋面' }],
     ['a mistyped end by another card', { 解约日期: '2062-10-08' }, { 银行卡号: newCard() }],
+    ['an end by the remark beside it', { 备注: '南坡屋面', 解约日期: '2030-10-31' }, { 备注: '南坡屋面' }],
     ['a buyer by another name', { 户主姓名: '买家' }, { 户主姓名: '前任' }],
   ] as const)
     it(`IMP-65 a later file does not replace ${story}, whatever is answered about its own change`, async () => {
@@ -167,9 +168,7 @@ describe('stations: a roof waits while its row does', () => {
 
   it('IMP-70 a correction that waits or is left out keeps back the stored bill, until that is called right', async () => {
     const books = await begin();
-    const corrected = [
-      { 合作方站号: books.one.电站编号!, 账期: FIRST_MONTH, 租金: '120', 备注: '本月扣款80元' },
-    ];
+    const corrected = [{ 合作方站号: books.one.电站编号!, 账期: FIRST_MONTH, 租金: '120', 备注: '本月减半' }];
     const checked = await books.check(corrected, {}, 'kind=bills');
     expect([checked.review.stoppedStations, await books.obstacles()]).to.deep.equal([1, [OPEN, PAYABLE]]);
     const ended = await books.start(await answerItems(checked, 'skip'));

@@ -3,6 +3,7 @@
  * the answers about texts, which the end of the import remembers (IMP-66).
  */
 
+import { createHmac } from 'node:crypto';
 import {
   ABSENT_ROW_NO,
   ANSWERED_TEXT,
@@ -25,6 +26,8 @@ import type { Db } from '../../../store/db.ts';
 import { insertDifferences, type StoredDifference } from '../../../store/imports/differences.ts';
 import type { NewImportRow } from '../../../store/imports/import-rows.ts';
 import type { StoredImport } from '../../../store/imports/imports.ts';
+import { firstKeyOf } from '../../../store/secret-box.ts';
+import type { Store } from '../../../store/store.ts';
 import { lockGuards, platformStationGuard } from '../../../store/tasks/guards.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { listOtherRoofsOfOwners } from '../../household-events/other-roofs.ts';
@@ -42,7 +45,10 @@ const CHANGES_PAYMENT: Text = {
   zh: '文件中该户的户主、银行卡、项目公司或租金有变动，尚未确认导入。',
 };
 
-type Place = Pick<NewDifference, 'code' | 'rowNo' | 'platformStationId' | 'stationNo' | 'isRemembered'>;
+type Place = Pick<
+  NewDifference,
+  'code' | 'rowNo' | 'platformStationId' | 'stationNo' | 'isRemembered' | 'valueDigest'
+>;
 
 export class RoofQuestions {
   readonly #stored: StoredImport;
@@ -55,6 +61,7 @@ export class RoofQuestions {
   readonly #rowKeys = new Set<string>();
   /** By the key of a row: the sentences of its doubts, answered or not, and of its refusal. */
   readonly #sentences = new Map<string, Set<string>>();
+  readonly #rowDigests = new Set<string | null>();
   readonly #questionsOfFile = new Set<string>();
 
   /** @param afterLineNo the import's last line from earlier checks */
@@ -81,7 +88,10 @@ export class RoofQuestions {
   }
 
   /** Whether this file says everything about its row that an earlier upload's line has said. */
-  repeats({ stationNo, question, shown }: Pick<NewDifference, 'stationNo' | 'question' | 'shown'>): boolean {
+  repeats(earlier: Pick<NewDifference, 'stationNo' | 'question' | 'shown' | 'valueDigest'>): boolean {
+    const { stationNo, question, shown, valueDigest } = earlier;
+    // A row that waits for an answer may also have a new card or end, of which its line says nothing.
+    if (valueDigest !== null && !this.#rowDigests.has(valueDigest)) return false;
     if (question === ROW_CHANGES) return this.has(stationNo);
     if (this.#questionsOfFile.has(question)) return true;
     const sentences = [...(this.#sentences.get(stationNo) ?? [])].sort((a, b) => b.length - a.length);
@@ -95,7 +105,10 @@ export class RoofQuestions {
   }
 
   /** The lines for the doubts that are no differences. A remark also counts for its owner's other roofs. */
-  async linesOfDoubts(db: Db, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
+  async linesOfDoubts(db: Store, asked: readonly AskedDoubt[]): Promise<NewDifference[]> {
+    const places = new Set(asked.flatMap(({ about }) => (typeof about === 'object' ? about : [])));
+    const digests = new Map([...places].map((row) => [row, digestOf(db, row)]));
+    for (const digest of digests.values()) this.#rowDigests.add(digest);
     for (const { about, question, finding } of asked)
       if (typeof about === 'object') this.#note(keyOfRow(about.cells), finding, question.text);
       else if (about === 'file') this.#questionsOfFile.add(question.code);
@@ -108,7 +121,7 @@ export class RoofQuestions {
       rows.flatMap(([, doubts], at) => (doubts.some(isRemark) && ids[at]) || []),
     );
     return rows.flatMap(([row, doubts], at) => {
-      const place = placeOf(row.rowNo, row.cells, ids[at]!);
+      const place = { ...placeOf(row.rowNo, row.cells, ids[at]!), valueDigest: digests.get(row)! };
       const remarks = doubts.filter(isRemark).map((one) => ofOtherRoof(one, place.stationNo));
       const others = otherRoofs.get(ids[at] ?? '') ?? [];
       for (const { otherNo } of others) this.#otherRoofNos.add(otherNo);
@@ -170,7 +183,7 @@ export class RoofQuestions {
     this.#isOpen.set(keyOf(place), answer === null || this.#isOpen.get(keyOf(place)) === true);
     this.#rowKeys.add(place.stationNo);
     this.#note(place.stationNo, ...found.map(({ finding }) => finding));
-    return { ...place, question, field: WHOLE_ROW, valueDigest: null, shown: shownOf(found), answer };
+    return { ...place, question, field: WHOLE_ROW, shown: shownOf(found), answer };
   }
 
   #lineOfText(place: Place, stationNo: string, one: AnsweredDoubt): NewDifference[] {
@@ -218,7 +231,21 @@ export class RoofQuestions {
 }
 
 function placeOf(rowNo: number, cells: RowNames, platformStationId: string | null): Place {
-  return { code: null, rowNo, platformStationId, stationNo: keyOfRow(cells), isRemembered: 0 };
+  return {
+    code: null,
+    rowNo,
+    platformStationId,
+    stationNo: keyOfRow(cells),
+    isRemembered: 0,
+    valueDigest: null,
+  };
+}
+
+/** With a key, because a row has card and ID numbers. */
+function digestOf({ secretKeys }: Store, { values }: RowPlace): string | null {
+  if (values === undefined) return null;
+  const filled = Object.entries(values).filter(([, value]) => value !== null);
+  return createHmac('sha256', firstKeyOf(secretKeys).key).update(JSON.stringify(filled.sort())).digest('hex');
 }
 
 const keyOfRow = (cells: RowNames): string => storedStationNo(rowKeyOf(cells) ?? '');
