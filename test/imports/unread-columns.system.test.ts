@@ -81,6 +81,9 @@ describe('imports: unread columns', () => {
     expect(await outcomesOf(asked)).to.deep.equal(['UNEXPLAINED', 'UNEXPLAINED', 'CREATED']);
     await answerAll(office.imports, asked, 'take');
     expect((await office.imports.rowsOf(asked.id))[0]!.values).to.include({ remark: '本月扣款50元' });
+    await office.imports.start(asked.id);
+    const next = await office.check('bills', bills('2025-10', '备注,支付方式', '本月扣款50元,抵电费'));
+    expect(askedOf(next), 'an amount may be deducted in one month only').to.deep.equal(['备注 本月扣款50元']);
   });
 
   it('IMP-70 a footnote holds the bill that it names, a title all bills, and neither is asked about twice', async () => {

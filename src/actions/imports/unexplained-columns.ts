@@ -20,6 +20,7 @@ import {
 } from '../../domain/imports/unread-cells.ts';
 import { maskLongNumbers } from '../../domain/masked.ts';
 import { speaksOfOpenOutcome } from '../../domain/payments/results/final-reasons.ts';
+import { findNumber } from '../../domain/pushes/ignored-fields.ts';
 import type { Language, Text } from '../../domain/text.ts';
 import type { TableRow } from '../../files/table.ts';
 import { quotedFirst, shortened } from '../../files/table-refusals.ts';
@@ -174,17 +175,20 @@ function itemsOf(column: readonly Mention[], scope: string, answers: Answers): [
   const groups = Map.groupBy(column, (one) => wholeOf(one) ?? `${one.claim} ${one.key}`);
   return [...groups].map(([key, own]) => {
     const first = own[0]!;
-    const { cell, claim, result } = first;
+    const { cell, result } = first;
     const cells = own.map((one) => one.cell);
     const item = isOfWhole(first)
       ? { ...itemOf(heading), ...valuesOf(cells, maskLongNumbers), code: codeOf(key) }
       : { ...itemOf(heading, result === null ? cell : `${cell} (${result})`), code: codeOf(key) };
-    // Nobody can know in advance that a transfer with an unknown outcome has failed.
-    const isOnce = isOfWhole(first)
-      ? isUnnamed(heading)
-      : claim === 'FAILED' && (isUndecided(cell) || speaksOfOpenOutcome(cell));
+    const isOnce = isOfWhole(first) ? isUnnamed(heading) : isAboutOneFile(first);
     return [isOnce ? { ...item, code: item.code.replace('ITEM', 'TEXT'), rememberedAs: null } : item, own];
   });
+}
+
+/** Nobody can know in advance that an unknown outcome is a failure, or that a later bill has deducted the same amount. */
+function isAboutOneFile({ claim, cell, heading }: Mention): boolean {
+  if (claim === 'FAILED') return isUndecided(cell) || speaksOfOpenOutcome(cell);
+  return claim === 'DUE' && heading !== TITLE && /\p{sc=Han}/u.test(cell) && findNumber(cell) !== null;
 }
 
 function questionOf({ ask, options }: UnreadColumns, headings: readonly string[]): Question {

@@ -13,8 +13,8 @@ const STORED_BILL: Doubt = {
   question: {
     code: STORED_BILL_CODE,
     text: {
-      en: 'Some rows that are not imported have an earlier bill for the same month, which is not paid yet. These households are not paid until you answer. If an earlier bill is wrong, import a corrected row, or reject that bill and decline this question.',
-      zh: '部分未导入的行，同一账期已有尚未付款的账单。回答之前不会向这些农户付款。如果原账单有误，请导入更正后的行，或将原账单判为不合格后放弃此问题。',
+      en: 'Some rows that are not imported have an earlier bill for the same month, which is not paid yet. These households are not paid until you answer. If an earlier bill is wrong, import a corrected row or reject that bill, and then decline this question.',
+      zh: '部分未导入的行，同一账期已有尚未付款的账单。回答之前不会向这些农户付款。如果原账单有误，请先导入更正后的行或将原账单判为不合格，再放弃此问题。',
     },
     options: [option('keep', 'The earlier bills are right: pay them', '原账单无误，照常付款')],
   },

@@ -125,7 +125,7 @@ const TICK = /[√✓✔×✗✘✕❌?]/u;
 const ZERO = /^[-+¥]*0+(\.0+)?[元%]?$/;
 const FIGURE = /^[-+(¥]*\d[\d,.:/~t年月日时分秒至-]*[元%)]?$/;
 const CHANGING =
-  /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|[一二三四五六七八九十]{1,2}月份?|第\d{1,3}期|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
+  /\d{4}[-/.]\d{1,2}([-/.]\d{1,2})?(?![\d.元])|(\d{2,4}年)?(\d{1,2}[-~至])?\d{1,2}月份?(\d{1,2}日)?|[一二三四五六七八九十]{1,2}月份?|第[\d一二三四五六七八九十]{1,3}期|(\d{4}年)?第?[1-4一二三四]季度|[\d*]{6,}(?![.元])/gu;
 const ABOUT_RENT = /^(光伏|屋顶|电站|农户|本[月期]|租金|租赁费?|代[发付]|转账|rent|[\p{P}\p{S}])*$/u;
 const KIND_OF_TRANSFER =
   /^(光伏|屋顶|电站|农户|本[月期]|[租薪]金|租赁费?|[代补][发付]|[转汇][账款出]|支[付出]|付款|工资|劳务费?|收益|其他|款项?|业务|批量|网银|[跨行本他]行?内?|对私|实时|普通|rent|transfer|payment|[\p{P}\p{S}\d])*$/u;
@@ -148,7 +148,7 @@ export function readingUnread(written: string): (cell: string, row: KnownRow) =>
   const column = describeColumn(written);
   return (cell, row) => {
     const text = plain(cell);
-    if (row.claim === 'DUE' && NET_AMOUNT.test(column.heading) && /^[-—–]$/.test(text))
+    if (row.claim === 'DUE' && NET_AMOUNT.test(column.heading) && /^[-—–/]+$/.test(text))
       return { is: 'figure', key: '' };
     if (NOTHING.test(text) && !TICK.test(text)) return null;
     if (column.isAboutTrouble ? SAYS_NO.test(text) : isHarmless(column, cell, row)) return null;
