@@ -20,7 +20,7 @@ describe('imports: what is understood beside a stored roof', () => {
       '隆基|晶科550W|平屋顶|南坡+北坡|砖混结构|城关供电所|汉族|全额上网|220V',
       '老人作古|隆基 典当|gone',
     ],
-    ['person', '张三|儿子李强|王会计 19900000001|admin', '老人作古|gone away'],
+    ['person', '张三|儿子李强|王会计 19900000001|admin', '老人作古|gone away|本人 盘给亲戚|老钱作古'],
     ['number', '19900000001（儿子）|18.15kW|20千瓦|1.99E+10', '19900000001 作古|19900000001 gone|作古'],
   ] as const)
     it(`IMP-37 a ${form} is understood only as a whole`, () => {

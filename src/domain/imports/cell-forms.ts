@@ -94,7 +94,9 @@ const consistsOf = (parts: RegExp) => (text: string) =>
       .replace(parts, '')
       .replace(/k?[vw]p?\b/g, ''),
   );
-const isKnownPerson = (word: string) => isPerson(word) && !/^(?!admin)[a-z]+$/.test(word);
+/** These may be names, or words that happen to begin with a surname, such as 盘给亲戚 (sold to relatives). */
+const DOUBTFUL_PERSON = /^(?!admin)[a-z]+$|^[老小]\p{sc=Han}{3}$|..(亲[属戚]|家[属人]|邻居)$/u;
+const isKnownPerson = (word: string) => isPerson(word) && !DOUBTFUL_PERSON.test(word);
 
 const IS_KNOWN: Readonly<Record<CellForm, (text: string) => boolean>> = {
   person: (text) => wordsOf(text).every(isKnownPerson),
