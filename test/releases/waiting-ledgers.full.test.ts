@@ -2,6 +2,8 @@
 import { rmSync } from 'node:fs';
 import { expect } from 'chai';
 import { PROJECT_FOLDER } from '../../src/cli/folders.ts';
+import { AllowedRelease } from '../../src/store/entities/installation.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN } from '../support/system/rooftally.ts';
 import { type Answer, type Ask, askUntil, clientOf } from './client.ts';
 import { openOffice, reason } from './office.ts';
@@ -98,6 +100,8 @@ describe('releases: ledgers that wait in 0.7.0', function () {
     stoppedBefore = await listStopped();
     await old.stop();
 
+    const allowed = alias(AllowedRelease);
+    await database.store.change(sql`UPDATE ${allowed} SET ${allowed.seenTime} = NOW(3) - INTERVAL 11 MINUTE`);
     await serve(PROJECT_FOLDER);
     await askUntil(ask, '/upgrade', ({ state }) => state === 'DONE');
     stoppedAfter = await listStopped();
