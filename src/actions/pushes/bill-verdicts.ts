@@ -67,7 +67,7 @@ export async function* billVerdicts(
       const platformStationId = judged.rowResults.mappingOf(index)?.platformStationId;
       const billYearMonth = values.billYearMonth as string;
       const partnerBillId =
-        bills.get(keyOf({ partnerStationNo: judged.rowResults.stationNoOf(index), billYearMonth }))?.id ??
+        bills.get(billKeyOf({ partnerStationNo: judged.rowResults.stationNoOf(index), billYearMonth }))?.id ??
         null;
       return platformStationId
         ? { index, partnerOrgId: judged.partnerOrgId, platformStationId, billYearMonth, partnerBillId }
@@ -75,7 +75,7 @@ export async function* billVerdicts(
     });
     const paid = new Map((await listPaidAmounts(db, mapped)).map((sum, at) => [mapped[at]!.index, sum]));
     yield rows.map((read) => {
-      const stored = bills.get(keyOf(storedKeyOf(read)));
+      const stored = bills.get(billKeyOf(storedKeyOf(read)));
       const verdict = judged.rowResults.isAccepted(read.index)
         ? acceptedVerdict(read.values, stored, judged.rules, keepsVerdicts)
         : ({ outcome: 'REFUSED', refusal: refusalOf(read, judged) } as const);
@@ -114,7 +114,8 @@ function readRow(row: BillRow, index: number, rules: RowRules): ReadRow {
   };
 }
 
-async function loadCurrentBills(
+/** @returns by `billKeyOf` */
+export async function loadCurrentBills(
   db: Db,
   partnerOrgId: string,
   keys: readonly BillKey[],
@@ -126,10 +127,10 @@ async function loadCurrentBills(
     distinct('partnerStationNo'),
     distinct('billYearMonth'),
   );
-  return new Map(bills.map((bill) => [keyOf(bill), bill]));
+  return new Map(bills.map((bill) => [billKeyOf(bill), bill]));
 }
 
-function keyOf(bill: BillKey): string {
+export function billKeyOf(bill: BillKey): string {
   return `${bill.billYearMonth} ${bill.partnerStationNo}`;
 }
 

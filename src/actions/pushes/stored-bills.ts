@@ -6,8 +6,9 @@ import { type AnsweredDoubt, type Doubt, option } from '../../domain/imports/dou
 import { STORED_BILL_CODE } from '../../domain/imports/open-questions.ts';
 import { UNEXPLAINED_CODE } from '../../domain/imports/presets.ts';
 import { isBillMonth } from '../../domain/month.ts';
-import { listCurrentBills } from '../../store/pushes/current-bills.ts';
+import type { CurrentBill } from '../../store/pushes/current-bills.ts';
 import type { DoubtFinder } from '../imports/screened-kind.ts';
+import { billKeyOf, loadCurrentBills } from './bill-verdicts.ts';
 
 const STORED_BILL: Doubt = {
   question: {
@@ -29,19 +30,18 @@ const withholds = ({ question, answer }: AnsweredDoubt): boolean =>
   question.code === UNEXPLAINED_CODE && answer !== 'take';
 
 export const storedBills: DoubtFinder = async (store, partnerOrgId) => async (rows) => {
-  const keys = rows.map(({ doubts = [], cells: { partnerStationNo: stationNo, billYearMonth: month } }) =>
-    doubts.some(withholds) && stationNo != null && month != null && isBillMonth(month)
-      ? { stationNo, month }
+  const keys = rows.map(({ doubts = [], cells: { partnerStationNo, billYearMonth } }) =>
+    doubts.some(withholds) && partnerStationNo != null && billYearMonth != null && isBillMonth(billYearMonth)
+      ? { partnerStationNo, billYearMonth }
       : null,
   );
-  const distinct = (name: 'stationNo' | 'month') => [...new Set(keys.flatMap((key) => key?.[name] ?? []))];
-  const bills = await listCurrentBills(store, partnerOrgId!, distinct('stationNo'), distinct('month'));
-  const unpaid = new Set(
-    bills
-      .filter(({ paymentStatus }) => !['PAID', 'UNQUALIFIED', 'NOT_APPLICABLE'].includes(paymentStatus))
-      .map(({ partnerStationNo, billYearMonth }) => `${billYearMonth} ${partnerStationNo}`),
+  const bills = await loadCurrentBills(
+    store,
+    partnerOrgId!,
+    keys.filter((key) => key !== null),
   );
-  return keys.map((key) =>
-    key !== null && unpaid.has(`${key.month} ${key.stationNo}`) ? [STORED_BILL] : [],
-  );
+  return keys.map((key) => (key !== null && mayBePaid(bills.get(billKeyOf(key))) ? [STORED_BILL] : []));
 };
+
+const mayBePaid = (bill: CurrentBill | undefined): boolean =>
+  bill !== undefined && !['PAID', 'UNQUALIFIED', 'NOT_APPLICABLE'].includes(bill.paymentStatus);
