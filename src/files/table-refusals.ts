@@ -29,7 +29,7 @@ export function quoted(texts: readonly (Text | string)[]): Text {
   return { en: list('en').join(', '), zh: list('zh').join('、') };
 }
 
-const QUOTED_MAX = 8;
+export const QUOTED_MAX = 8;
 
 /** Quotes the first texts, and says if there are more. @param mask hides the private parts of a text */
 export function quotedFirst(texts: readonly string[], mask = (text: string) => text): Text {

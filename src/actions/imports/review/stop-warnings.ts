@@ -3,9 +3,13 @@ import { option } from '../../../domain/imports/doubt.ts';
 import type { Question } from '../../../domain/imports/question.ts';
 import { maskCardNumbers } from '../../../domain/masked.ts';
 import type { Text } from '../../../domain/text.ts';
-import { quotedFirst } from '../../../files/table-refusals.ts';
+import { QUOTED_MAX, quotedFirst } from '../../../files/table-refusals.ts';
 
-const named = (stationNos: readonly string[]): Text => quotedFirst(stationNos, maskCardNumbers);
+function named(stationNos: readonly string[]): Text {
+  const { en, zh } = quotedFirst(stationNos, maskCardNumbers);
+  const { length } = stationNos;
+  return length > QUOTED_MAX ? { en: `${en} (${length} stations)`, zh: `${zh} ${length} 个` } : { en, zh };
+}
 
 export function warningOfStops(stationNos: readonly string[]): Text {
   const { en, zh } = named(stationNos);
