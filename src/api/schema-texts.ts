@@ -33,7 +33,7 @@ export const MUST_BE_MONTH = message({
 
 /**
  * Lists the faults of a refused value. The value is checked a second time to get Zod's own messages in Chinese.
- * @param options those of the first check
+ * @param options the parse options with which `error` was found
  */
 export function faultsOf(
   schema: z.ZodType,

@@ -48,8 +48,8 @@ export const ownStations = (t: Say) => ({
   ),
   company: t('Project company', '项目公司'),
   companyHint: t(
-    'New station mappings use this project company by default. While the station has no bills, its existing mappings follow a change.',
-    '新的站号对照默认使用此项目公司；电站尚无账单时，已有的站号对照随之更改。',
+    'New station mappings use this project company by default. While the station has neither bills nor a payee, its existing mappings follow a change.',
+    '新的站号对照默认使用此项目公司；电站尚无账单和收款账户时，已有的站号对照随之更改。',
   ),
   partners: t('Partners and their numbers', '合作方及其站号'),
   rentPlan: {
@@ -252,8 +252,8 @@ export const stationHistory = (t: Say) => ({
     t(`Owner and project company of station ${stationNo}`, `电站 ${stationNo} 的户主与项目公司`),
   done: t('The change is recorded.', '变更已登记。'),
   onlyCorrects: t(
-    'The household or project company can be replaced here only while the station has no bills. If the house was sold, use “Sale, death or card”. To correct a mistake, or if the station moved to another company, use “Move or correct”.',
-    '只有电站尚无账单时，才能在这里更换户主或项目公司。房屋过户请用“过户／去世／换卡”，更正错误或电站划转请用“划转／更正”。',
+    'The household or project company can be replaced here only while the station has neither bills nor a payee. If the house was sold, use “Sale, death or card”. To correct a mistake, or if the station moved to another company, use “Move or correct”.',
+    '只有电站尚无账单和收款账户时，才能在这里更换户主或项目公司。房屋过户请用“过户／去世／换卡”，更正错误或电站划转请用“划转／更正”。',
   ),
   subject: t('What changes?', '变更什么？'),
   subjects: { OWNER: t('Owner', '户主'), COMPANY: t('Project company', '项目公司') },

@@ -38,7 +38,7 @@ import {
 const ATTEMPTS_MAX = 3;
 
 export interface SentStation extends Entry {
-  /** What the request may do. A repeated `CREATE` finds its station, and changes nothing. */
+  /** The operations that the request allows. A repeated `CREATE` finds its station, and changes nothing. */
   readonly may: 'CREATE' | 'CHANGE' | 'CREATE_OR_CHANGE';
   /** Null: the number names the station. */
   readonly id: string | null;
