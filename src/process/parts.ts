@@ -19,6 +19,7 @@ import { noteRelease } from '../store/installation/releases.ts';
 import { keepConnections, Retirement } from '../store/kept-connections.ts';
 import { KnownMarks } from '../store/known-marks.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from '../store/open-store.ts';
+import { areReadsSentToReplicas } from '../store/replica-reads.ts';
 import { checkDatabase } from '../store/schema-check.ts';
 import type { Store, StoreHooks } from '../store/store.ts';
 import { newFailover } from '../store/transaction.ts';
@@ -86,6 +87,9 @@ function poolOpener({ databaseUrl, databaseTls }: Config, cleanups: Cleanup[]) {
 /** How long to wait for a database that is still starting. Redis is given the same time. */
 const DATABASE_START_TIMEOUT_MS = 15_000;
 
+const READS_FROM_REPLICAS =
+  'DATABASE_URL sends reads to a replica, so pages can show old data, and crashes are noticed by leases only; use the address of the primary';
+
 export async function openParts(
   { config, roles, readDisk }: StartOptions,
   log: Logger,
@@ -128,6 +132,7 @@ export async function openParts(
   await claimInstallation(store, config.installation);
   await requireKeysOfData(store, store.secretKeys);
   await noteRelease(store);
+  if (await areReadsSentToReplicas(store)) log.error(READS_FROM_REPLICAS);
 
   const { store: monitoringStore } = await openPool({
     poolMax: MONITORING_CONNECTIONS,
