@@ -9,6 +9,7 @@ import { pingByWriting } from '../engine/leases/redis.ts';
 import { isRedisFault } from '../errors/server-faults.ts';
 import { isDatabaseUnavailable, isServerFull } from '../store/database-unavailable.ts';
 import type { Db } from '../store/db.ts';
+import { hasMissedDeadline } from '../store/silent-connections.ts';
 import { isWritable } from '../store/writable.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
 import type { Log, Outage, Server } from '../telemetry/log/log.ts';
@@ -39,7 +40,7 @@ export function watchOutages(
     findFault: () =>
       isWritable(db).then(
         (isOk) => (isOk ? null : { cause: 'not writable' }),
-        (error) => ({ cause: isServerFull(error) ? 'too many connections' : 'unreachable', error }),
+        (error) => ({ cause: causeOfDatabaseFault(error), error }),
       ),
   };
   const redisServer: WatchedServer = {
@@ -54,6 +55,11 @@ export function watchOutages(
         ),
   };
   for (const server of [mysql, redisServer]) void watch(log, server, stopping);
+}
+
+function causeOfDatabaseFault(error: unknown): Fault['cause'] {
+  if (hasMissedDeadline(error)) return 'no response';
+  return isServerFull(error) ? 'too many connections' : 'unreachable';
 }
 
 async function watch(

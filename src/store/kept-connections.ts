@@ -4,25 +4,29 @@
  *
  * After a planned switch of the primary, kept connections still lead to the former, read-only server. So the first sign
  * of a read-only server retires all connections of the process. A retired connection finishes its present work, and is
- * closed instead of being used again.
+ * closed instead of being used again. A statement that misses its deadline retires them too (`silent-connections.ts`).
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Pool, PoolConnection } from 'mysql2';
+import { format, type Pool, type PoolConnection } from 'mysql2';
 import { monotonicMs } from '../telemetry/clock.ts';
 import { isReadOnlyRefusal, isServerFull } from './database-unavailable.ts';
-import { AS, sql } from './statement.ts';
+import { closeSilent, enforceDeadlines, QUICK } from './silent-connections.ts';
+import { AS, type Statement, sql } from './statement.ts';
 import type { Store } from './store.ts';
 
 /** Much shorter than the idle timeouts of the pool and of the session (ENG-12). */
 export const CHECK_EVERY_MS = 5_000;
 /** How long work waits for one of the process's own connections, while the server accepts no new ones. */
 const FULL_SERVER_WAIT_MS = 5_000;
+const RECONNECT_EVERY_MS = 250;
 
 export const IS_READ_ONLY = sql`(@@global.read_only OR @@global.innodb_read_only) ${AS.numeric('isReadOnly')}`;
 
 /** Shared by all pools of a process. */
 export class Retirement {
   #current = new AbortController();
+  /** The open connections of the process, except those that `noteSilence` is watching already. */
+  readonly #trusted = new Set<PoolConnection>();
 
   /** Aborted when the connections that are open now are retired. */
   get signal(): AbortSignal {
@@ -38,6 +42,19 @@ export class Retirement {
   /** Gets the error of each failed statement. */
   noteError(error: unknown): void {
     if (isReadOnlyRefusal(error)) this.retireAll();
+  }
+
+  noteOpened(connection: PoolConnection): void {
+    for (const one of this.#trusted) if (!isOpen(one)) this.#trusted.delete(one);
+    this.#trusted.add(connection);
+  }
+
+  /** A statement has missed its deadline on this connection, so the others may be silent too. */
+  noteSilence(connection: PoolConnection, untilNewConnectionWorks: () => Promise<void>): void {
+    if (!this.#trusted.has(connection)) return;
+    this.retireAll();
+    void closeSilent(this.#trusted, untilNewConnectionWorks);
+    this.#trusted.clear();
   }
 }
 
@@ -57,6 +74,7 @@ export async function keepConnections(store: Store, retirement: Retirement): Pro
 
 export class KeptConnections {
   readonly retirement: Retirement;
+  readonly #store: Store;
   readonly #takeFromPool: Pool['getConnection'];
   /** The pool's connections, each with the signal of its retirement. Closed ones stay until the next check. */
   readonly #known = new Map<PoolConnection, AbortSignal>();
@@ -64,9 +82,12 @@ export class KeptConnections {
   readonly #waiting = new Set<() => void>();
   readonly #free = new WeakSet<PoolConnection>();
   readonly #stopped = new AbortController();
+  #label: Statement | null = null;
+  readonly #labelled = new WeakSet<PoolConnection>();
 
   constructor(store: Store, pool: Pool, retirement: Retirement) {
     this.retirement = retirement;
+    this.#store = store;
     this.#takeFromPool = pool.getConnection.bind(pool);
     pool.getConnection = (onConnection) => this.#take(onConnection, monotonicMs() + FULL_SERVER_WAIT_MS);
     pool.on('acquire', (connection) => this.#free.delete(connection));
@@ -74,7 +95,7 @@ export class KeptConnections {
       this.#free.add(connection);
       this.#waiting.values().next().value?.();
     });
-    void this.#keepChecking(store);
+    void this.#keepChecking();
   }
 
   /** The caller must close the connection. */
@@ -88,6 +109,11 @@ export class KeptConnections {
     const retired = this.#known.get(connection)!;
     this.#known.delete(connection);
     return { connection, retired };
+  }
+
+  /** From now on, each connection runs this statement before its next use. Its errors are ignored. */
+  labelSessions(label: Statement): void {
+    this.#label = label;
   }
 
   stop(): void {
@@ -109,7 +135,7 @@ export class KeptConnections {
         return;
       }
       if (!this.#known.has(connection)) this.#add(connection, signal);
-      if (!this.#known.get(connection)!.aborted) return onConnection(null, connection);
+      if (!this.#known.get(connection)!.aborted) return onConnection(null, this.#withLabel(connection));
       connection.end(() => {});
       takeAgain();
     });
@@ -120,6 +146,24 @@ export class KeptConnections {
     // The pool listens only for the first error, and a second one would end the process. A session that the server
     // ends can cause two: its last message, and the reset of its socket. Statements get their own errors.
     connection.on('error', () => {});
+    this.retirement.noteOpened(connection);
+    enforceDeadlines(connection, () => this.retirement.noteSilence(connection, () => this.#untilReachable()));
+  }
+
+  /** The driver sends the statements of a connection in their order, so the caller need not wait. */
+  #withLabel(connection: PoolConnection): PoolConnection {
+    if (this.#label === null || this.#labelled.has(connection)) return connection;
+    this.#labelled.add(connection);
+    connection.query(format(this.#label.text, this.#label.values as string[]), () => {});
+    return connection;
+  }
+
+  async #untilReachable(): Promise<void> {
+    while (
+      !this.#stopped.signal.aborted &&
+      (await this.#store.one(sql`SELECT 1 alive`).catch(() => null)) === null
+    )
+      await pause(RECONNECT_EVERY_MS, null, { ref: false });
   }
 
   /** Calls `work` when a connection returns to the pool, or else at the deadline. */
@@ -137,11 +181,12 @@ export class KeptConnections {
    * Simultaneous statements get different connections. So each check uses all kept connections, and opens missing ones.
    * It also finds a former primary behind a connection that no write has used.
    */
-  async #keepChecking(store: Store): Promise<void> {
+  async #keepChecking(): Promise<void> {
+    const store = this.#store;
     const { signal } = this.#stopped;
     const count = store.orm.config.get('pool').min ?? 0;
     const checkOne = async () => {
-      const row = await store.one(sql`SELECT ${IS_READ_ONLY}`).catch(() => null);
+      const row = await store.one(sql`SELECT ${IS_READ_ONLY} ${QUICK}`).catch(() => null);
       if (Number(row?.isReadOnly) === 1) this.retirement.retireAll();
     };
     while (!signal.aborted) {

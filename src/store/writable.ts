@@ -2,6 +2,7 @@
 
 import type { Db } from './db.ts';
 import { Push } from './entities/push.ts';
+import { hasMissedDeadline, QUICK } from './silent-connections.ts';
 import { alias, sql } from './statement.ts';
 
 const pushes = alias(Push);
@@ -12,11 +13,14 @@ const pushes = alias(Push);
  */
 export async function isWritable(db: Db): Promise<boolean> {
   try {
-    await db.change(sql`UPDATE ${pushes} SET ${pushes.pushId} = ${pushes.pushId} WHERE ${pushes.pushId} = 0`);
+    await db.change(
+      sql`UPDATE ${pushes} SET ${pushes.pushId} = ${pushes.pushId} WHERE ${pushes.pushId} = 0 ${QUICK}`,
+    );
     return true;
-  } catch {
+  } catch (error) {
+    if (hasMissedDeadline(error)) throw error;
     // If reading works, only writes are refused. Otherwise this throws, too.
-    await db.many(sql`SELECT 1 alive`);
+    await db.many(sql`SELECT 1 alive ${QUICK}`);
     return false;
   }
 }

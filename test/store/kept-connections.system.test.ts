@@ -7,7 +7,10 @@ import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import type { Db } from '../../src/store/db.ts';
+import { areReadsSentToReplicas } from '../../src/store/replica-reads.ts';
+import { hasMissedDeadline } from '../../src/store/silent-connections.ts';
 import { AS, sql } from '../../src/store/statement.ts';
+import { isWritable } from '../../src/store/writable.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { openTestStore } from '../support/database/database.ts';
 import { Leaders } from '../support/database/tables.ts';
@@ -105,6 +108,33 @@ describe('store: the connections of a running process', () => {
       connection.stream.destroy();
       await close();
     }
+  });
+
+  it('ENG-25 a server that only stalls misses the deadline, but the work in progress goes on', async () => {
+    const { store, connections, close } = await openProcessPool(database.databaseUrl);
+    const { signal: retired } = connections.retirement;
+    try {
+      await store.transaction('test', async (tx) => {
+        const session = await sessionOf(tx);
+        stack.mysql.freeze();
+        const stalled = sessionOf(tx);
+        const missed = await isWritable(store)
+          .catch(hasMissedDeadline)
+          .finally(() => stack.mysql.thaw());
+        expect([missed, retired.aborted]).to.deep.equal([true, true]);
+        expect(await stalled).to.equal(session);
+        await tx.many(sql`SELECT SLEEP(1) slept`);
+      });
+    } finally {
+      await close();
+    }
+  });
+
+  it('ENG-24 reads that reach another server than the writes are noticed', async () => {
+    const { store } = database;
+    const splitting = { one: async () => ({ id: 'replica' }), transaction: store.transaction.bind(store) };
+    expect(await areReadsSentToReplicas(store)).to.equal(false);
+    expect(await areReadsSentToReplicas(splitting as never)).to.equal(true);
   });
 
   it('ENG-25 a connection to a read-only server is retired even if it never writes', async () => {
