@@ -180,22 +180,22 @@ const work = {
   ROOFTALLY_PRESENCE_LOCK: flag()
     .default(true)
     .describe(
-      'Whether a worker or scheduler holds a named lock in MySQL, by which [a crash is noticed at once](failed-work.md#after-a-crash). Switch it off in all processes if several servers accept writes.',
+      'Whether a worker or scheduler holds a named lock in MySQL, by which [a crash or a freeze is noticed at once](failed-work.md#after-a-crash). Switch it off in all processes if several servers accept writes.',
     ),
   ROOFTALLY_SLOT_LEASE_MS: leaseDuration(
     5_000,
     30_000,
     'with a shorter lease, waiting for a lock would be treated as a crash (ENG-12)',
-  ).describe('The slots of a process that no longer responds are free again after this time; 5000 to 60000.'),
+  ).describe('The slots of a process that no longer responds are free again after this time at the latest; 5000 to 60000.'),
   ROOFTALLY_STATION_LEASE_MS: leaseDuration(
     1_000,
     20_000,
     'a shorter lease could expire before the work begins (ENG-19)',
   ).describe(
-    'The stations of a process that no longer responds are free again after this time; 1000 to 60000.',
+    'The stations of a process that no longer responds are free again after this time at the latest; 1000 to 60000.',
   ),
   ROOFTALLY_LEADER_LEASE_MS: leaseDuration(1, 5_000, 'the lease would expire at once').describe(
-    'If the leading scheduler no longer responds, another one takes over after this time; up to 60000.',
+    'If the leading scheduler no longer responds, another one takes over after this time at the latest; up to 60000.',
   ),
   ROOFTALLY_JOB_LOCK_MS: positive(5_000).describe(
     "BullMQ's `lockDuration`: after this time, a wake that a crashed process had taken is delivered again.",
@@ -217,7 +217,7 @@ const work = {
   ROOFTALLY_WAKE_SHARE: share()
     .default(1)
     .describe('Share of these wakes that are sent, from 0 to 1. The scan finds the other tasks.'),
-  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe('How often the scheduler looks for due work.'),
+  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe('How often the scheduler looks for due work. While tasks run, it looks twice as often.'),
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000).describe(
     'An account whose refresh takes longer than this fails.',
   ),

@@ -60,6 +60,7 @@ async function workInSlot(
   contended: Contended,
 ): Promise<SlotOutcome> {
   if (engine.stopping.aborted) return 'NOT_TAKEN';
+  using _beats = engine.presence?.beat();
   const taken = await takeSlot(engine, slot);
   if (taken === null) return 'NOT_TAKEN';
   const turn: Turn = {

@@ -29,7 +29,11 @@ export async function holdPresence(
   const lock = new PresenceLock(connections);
   cleanups.push({ what: 'presence lock', step: () => lock.stop() });
   const fault = await lock.start(store);
-  if (fault === null) return lock;
-  log.warn({ err: fault, reason: 'named locks do not work on this database' }, BY_LEASES);
-  return null;
+  if (fault !== null) {
+    log.warn({ err: fault, reason: 'named locks do not work on this database' }, BY_LEASES);
+    return null;
+  }
+  const silenceFault = await lock.findSilenceFault(store);
+  if (silenceFault !== null) log.warn({ err: silenceFault }, 'frozen processes are noticed by leases only');
+  return lock;
 }

@@ -5,7 +5,6 @@
  * The tests share their own MySQL and Redis, two worker processes, and one partner. Each pushes the same bills with a
  * new rent. The checks that all tests have in common are in `pushWithFault`.
  */
-import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
@@ -31,7 +30,12 @@ import {
   until,
   untilDone,
 } from '../support/system/rooftally.ts';
-import { spawnServe, startWorkerProcess, type WorkerProcess } from '../support/system/worker-process.ts';
+import {
+  spawnServe,
+  startWorkerProcess,
+  untilStopped,
+  type WorkerProcess,
+} from '../support/system/worker-process.ts';
 
 const INSTANCE = 'outages';
 /** So many that a worker cannot do them in one transaction. */
@@ -248,12 +252,4 @@ async function makeWorkersLoseDeadlock(system: TestSystem, partnerOrgId: string)
     );
   });
   return (await countDeadlocks(system.store)) - before - lostByUs;
-}
-
-/** Waits until the operating system shows that the process is stopped. */
-async function untilStopped(pid: number): Promise<void> {
-  await until('the process to stand still', 60_000, async () =>
-    // T is the state of a stopped process. It follows the process's name, which is in brackets.
-    (await readFile(`/proc/${pid}/stat`, 'utf8')).includes(') T ') ? true : null,
-  );
 }

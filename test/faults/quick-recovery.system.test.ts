@@ -1,11 +1,12 @@
 /**
- * Real processes die, and their work goes on long before their leases end (ENG-24). Faults in which nobody dies cause no
- * takeover. All leases have their longest duration, so only the named locks can explain a recovery.
+ * Real processes die or freeze, and their work goes on long before their leases end (ENG-24, ENG-28). Faults in which
+ * nobody dies lose and repeat no effect. All leases have their longest duration, so only the named locks can explain a recovery.
  *
  * The test's own process is the API. Each of the other processes is a worker and a scheduler, so that each can judge.
  */
 
 import { expect } from 'chai';
+import { SERVER_SILENCE_TIMEOUT_MS } from '../../config/mikro-orm.config.ts';
 import { AdminClient } from '../../examples/errands/client.ts';
 import { checkFile, confirmImport } from '../../examples/errands/errands.ts';
 import { LEASE_MAX_MS } from '../../src/domain/clocks.ts';
@@ -21,8 +22,8 @@ import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { Leaders, Slots } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { killLockConnection, sessionOfLock } from '../support/engine/presence.ts';
-import { countTasks } from '../support/engine/tasks.ts';
-import { untilKilledAt } from '../support/faults/killed-process.ts';
+import { countTasks, listTasks } from '../support/engine/tasks.ts';
+import { KILLABLE, untilKilledAt } from '../support/faults/killed-process.ts';
 import { switchPrimary } from '../support/faults/planned-switch.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
@@ -35,7 +36,12 @@ import {
   type TestSystem,
   untilDone,
 } from '../support/system/rooftally.ts';
-import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
+import {
+  type ServeOptions,
+  spawnServe,
+  untilStarted,
+  untilStopped,
+} from '../support/system/worker-process.ts';
 
 const [INSTANCE, NEW_PRIMARY] = ['recovery', 'recovery-new'];
 const STATIONS = 600;
@@ -57,7 +63,7 @@ describe('recovery without waiting for leases', function () {
   let system: TestSystem;
   let api: AdminClient;
   let roofs: Roofs;
-  const processes: { address: string; log: string; kill(): Promise<unknown> }[] = [];
+  const processes: { pid: number; address: string; log: string; kill(): Promise<unknown> }[] = [];
   let rent = 100;
 
   before(async () => {
@@ -80,9 +86,10 @@ describe('recovery without waiting for leases', function () {
     for (const instance of [INSTANCE, NEW_PRIMARY]) removeSmallStack(instance);
   });
 
-  async function start(name: string): Promise<void> {
-    const { child, exited } = spawnServe(system, name, { role: ROLES });
+  async function start(name: string, options: ServeOptions = {}): Promise<void> {
+    const { child, exited } = spawnServe(system, name, { role: ROLES, ...options });
     const process = {
+      pid: child.pid!,
       address: '',
       log: '',
       kill: () => (child.kill('SIGKILL') ? exited : Promise.resolve()),
@@ -182,16 +189,43 @@ describe('recovery without waiting for leases', function () {
     });
   });
 
+  describe('when the leader freezes', () => {
+    afterEach(killAll);
+
+    // At the first point, the slot is locked but still looks free.
+    for (const point of ['take slot bill-station before commit', 'run tasks bill-station before commit'])
+      it(`ENG-28 at "${point}", a push goes on before its sessions time out, and the woken process works again`, async () => {
+        const environment = { TEST_KILL_POINT: point, TEST_KILL_SIGNAL: 'SIGSTOP' };
+        await start('frozen', { environment, nodeOptions: KILLABLE });
+        const leads = async () => (await findLeader(store, LEADER_NAME)) === 'frozen';
+        await eventually('the doomed process leads', leads, { deadlineMs: DONE_DEADLINE_MS, everyMs: 100 });
+        // The successor judges, but leaves the first tasks to the doomed process.
+        await start('successor', { role: 'scheduler' });
+        const pushId = await pushAll();
+        const [frozen, successor] = processes as [(typeof processes)[0], (typeof processes)[0]];
+        await untilStopped(frozen.pid);
+        await start('worker', { role: 'worker' });
+        await expectDoneOnce(pushId);
+        expect(successor.log).to.contain('"msg":"silent process disconnected"');
+
+        await processes.pop()!.kill();
+        process.kill(frozen.pid, 'SIGCONT');
+        await expectDoneOnce(await pushAll());
+      });
+  });
+
   describe('when nobody dies', () => {
     before(async () => {
       await Promise.all([start('first'), start('second')]);
       await eventually('the earlier work has ended', async () => {
         return (await countTasks(store, { status: [TaskStatus.PENDING, TaskStatus.RUNNING] })) === 0;
       });
-      rescuedBefore = await countRescued();
     });
-    let rescuedBefore: number;
-    afterEach(async () => expect(await countRescued(), 'rescued tasks').to.equal(rescuedBefore));
+    // ENG-24 allows a false alarm. It may cost a task one crash, but never an attempt.
+    afterEach(async () => {
+      const harmed = (await listTasks(store)).filter((task) => task.crashCount > 1 || task.retryCount > 0);
+      expect(harmed).to.deep.equal([]);
+    });
 
     const restartMysql = async () => {
       await stacks[0]!.mysql.kill();
@@ -243,6 +277,20 @@ describe('recovery without waiting for leases', function () {
         (one) => one.state === 'RUNNING',
       );
       expect(shown.rows).to.include({ CREATED: STATIONS });
+    });
+
+    it('ENG-25 the open connections go silent: every process is ready again, and a scheduler leads', async () => {
+      const lockName = await eventually('the leader has marked its lease', readLeadersLock);
+      const before = await eventually('the leader has its lock', () => sessionOfLock(store, lockName));
+      proxy.silence();
+      // Without a deadline, a silent connection is closed after a minute.
+      const soon = { deadlineMs: SERVER_SILENCE_TIMEOUT_MS / 2, everyMs: 200 };
+      const hasMoved = async () => ![null, before].includes(await sessionOfLock(store, lockName));
+      await eventually('the lock is on a new connection', hasMoved, soon);
+      for (const address of [system.url, ...processes.map((one) => one.address)])
+        await eventually(`${address} is ready`, async () => (await fetch(`${address}/readyz`)).ok, soon);
+      const { key } = roofs.partner;
+      expect((await untilDone(system.url, key, await pushAll(), soon.deadlineMs)).state).to.equal('COMPLETE');
     });
 
     it('ENG-24 ENG-25 the primary is switched during a push: work, reads and locks follow it', async () => {

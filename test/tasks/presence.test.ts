@@ -42,6 +42,12 @@ import {
 
 const LEASE_MS = 60_000;
 
+const presenceNamed = (lockName: string): Presence => ({
+  lockName,
+  mayJudge: () => true,
+  beat: () => new DisposableStack(),
+});
+
 describe('tasks: noticing dead processes', () => {
   let testStore: TestStore;
   let store: Store;
@@ -130,7 +136,7 @@ describe('tasks: noticing dead processes', () => {
   it('ENG-24 a server that does not know the judge’s own lock proves nothing', async () => {
     await takeAsHolder();
     await holder.die();
-    const elsewhere = engineOf('judge', { lockName: 'held-on-another-server', mayJudge: () => true });
+    const elsewhere = engineOf('judge', presenceNamed('held-on-another-server'));
     expect(await keepsLease(elsewhere)).to.equal(true);
     expect(await keepsLease()).to.equal(false);
   });
@@ -152,7 +158,7 @@ describe('tasks: noticing dead processes', () => {
       await work().finally(() => db.many(sql`SELECT RELEASE_LOCK(${lockName})`));
     };
     await store.transaction('test', async (session) => {
-      const { engine } = engineOf('holder', { lockName, mayJudge: () => true });
+      const { engine } = engineOf('holder', presenceNamed(lockName));
       await hold(session, () => takeSlot(engine, slotOf()));
       // The judge's second look is a transaction. The lock comes back just before it.
       const watched = await testStore.openAnother();
@@ -192,6 +198,7 @@ describe('tasks: noticing dead processes', () => {
     expect(await readLeaderState(store, LEADER_NAME, 'judge', judge.engine.presence)).to.deep.equal({
       state: 'TAKEN',
       holder: 'holder',
+      absentLock: null,
     });
     const jobs = [{ name: 'job', everyMs: 20, runOnce: async () => {} }];
     const scheduler = startScheduler(judge.engine, { leaseMs: LEASE_MS, jobs });

@@ -1,5 +1,6 @@
 /**
- * Notices dead processes by their free locks, and ends what they have left behind (ENG-24). It only ends leases early.
+ * Notices dead processes by their free locks, and ends what they have left behind (ENG-24). A process that has
+ * gone silent loses its lock too, but not its other sessions, which are killed here (ENG-28). Leases only end early.
  * The takeover is the same as after any expired lease, so a false alarm is as safe as a frozen process (ENG-9).
  *
  * A living process that has lost its lock's connection has the lock again within milliseconds. So a lease ends only if
@@ -12,10 +13,12 @@ import {
   endSlotLease,
   hasCrashedTask,
   listAbandonedSlots,
+  listSlotsOfProcess,
   lockSlotIfAbandoned,
 } from '../../store/tasks/absent-holders.ts';
 import { endLeaseIfAbsent } from '../../store/tasks/leaders.ts';
 import { listAbsent, type Presence } from '../../store/tasks/presence.ts';
+import { killSessionsIfAbsent, listSessions } from '../../store/tasks/process-sessions.ts';
 import type { SlotRight } from '../../store/tasks/slots.ts';
 import type { Engine } from '../engine.ts';
 
@@ -39,11 +42,37 @@ export async function endLeasesOfDeadWorkers(engine: Engine): Promise<SlotRight[
     if (!(await hasCrashedTask(store, slot))) suspects.push(slot);
   if (suspects.length === 0) return [];
   await pause(GRACE_MS);
+  await endSessionsOfDeadProcesses(
+    engine,
+    suspects.map(({ presenceLock }) => presenceLock),
+  );
   const ended: AbandonedSlot[] = [];
   for (const slot of suspects) if (await endLeaseIfStillAbandoned(engine, slot, presence)) ended.push(slot);
   for (const [formerWorker, { length }] of Map.groupBy(ended, ({ holder }) => holder))
     engine.observer.tell({ event: 'worker found dead', formerWorker, slots: length });
   return ended;
+}
+
+/**
+ * Frees the rows that these processes have locked, unless they have their presence locks again. A process keeps its
+ * sessions if one of its tasks was in a crash, as that task keeps its lease. After an error, the sessions time out.
+ */
+export async function endSessionsOfDeadProcesses(
+  { store, presence, observer }: Engine,
+  lockNames: readonly string[],
+): Promise<void> {
+  if (presence === null) return;
+  try {
+    for (const lockName of new Set(lockNames)) {
+      const slots = await listSlotsOfProcess(store, lockName);
+      if (await hasCrashedTask(store, { taskIds: slots.flatMap(({ taskIds }) => taskIds ?? []) })) continue;
+      const sessions = await killSessionsIfAbsent(store, lockName, presence);
+      const formerWorker = slots[0]?.holder ?? null;
+      if (sessions > 0) observer.tell({ event: 'silent process disconnected', formerWorker, sessions });
+    }
+  } catch (error) {
+    observer.warn('ending the sessions of a silent process; they will time out', error);
+  }
 }
 
 function endLeaseIfStillAbandoned(
@@ -61,7 +90,8 @@ function endLeaseIfStillAbandoned(
 
 /**
  * BullMQ holds a slot's wakes back while its job runs, and needs up to ten seconds to see that the job's process is
- * dead. A false alarm only causes a repeated wake, so there is no second look.
+ * dead. A false alarm only causes a repeated wake, so there is no second look. A process that went silent while it was
+ * taking a slot has locked a slot that still looks free. Only its job shows that it has sessions to end.
  */
 export async function detachWakesOfDeadWorkers(
   engine: Engine,
@@ -71,5 +101,10 @@ export async function detachWakesOfDeadWorkers(
   if (!presence?.mayJudge()) return;
   const running = (await Promise.all([...stages].map((stage) => wake.listRunning(stage)))).flat();
   const absent = await listAbsent(store, [...new Set(running.map(({ lockName }) => lockName))], presence);
+  const sessions = await Promise.all(absent.map((lockName) => listSessions(store, lockName)));
+  if (sessions.flat().length > 0) {
+    await pause(GRACE_MS);
+    await endSessionsOfDeadProcesses(engine, absent);
+  }
   for (const job of running) if (absent.includes(job.lockName)) await job.detach();
 }

@@ -13,9 +13,10 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import {
-  listWakeCandidates,
   type SlotKey,
   type SlotRight,
+  type SlotScan,
+  scanSlots,
   type WakeCandidate,
 } from '../../store/tasks/slots.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
@@ -28,9 +29,19 @@ const PLAIN_WAKES_FOR_MS = 10_000;
 /** After this time the wakes go on in the background. Otherwise a Redis that hangs would cost the leader its lease. */
 const REDIS_WAIT_MAX_MS = 2_000;
 
+/** While slots are held, it scans twice as often, so that a silent holder is noticed sooner (ENG-28). */
 export function scanDueWork(everyMs: number): SchedulerJob {
   const memory: ScanMemory = new Map();
-  return { name: 'scan-due-work', everyMs, runOnce: (engine) => scanOnce(engine, memory) };
+  let isAnySlotHeld = false;
+  return {
+    name: 'scan-due-work',
+    get everyMs() {
+      return isAnySlotHeld ? everyMs / 2 : everyMs;
+    },
+    runOnce: async (engine) => {
+      ({ isAnySlotHeld } = await scanOnce(engine, memory));
+    },
+  };
 }
 
 /** How often the scan has woken a free slot, and since when. Kept while the slot is free with the same fence. */
@@ -40,15 +51,18 @@ interface WakeHistory {
 }
 export type ScanMemory = Map<string, WakeHistory>;
 
-export async function scanOnce(engine: Engine, memory: ScanMemory = new Map()): Promise<void> {
-  const abandoned = await endLeasesOfDeadWorkers(engine);
-  const startedMs = monotonicMs();
-  const candidates = await listWakeCandidates(engine.store);
+export async function scanOnce(engine: Engine, memory: ScanMemory = new Map()): Promise<SlotScan> {
+  let startedMs = monotonicMs();
+  let scan = await scanSlots(engine.store);
+  const abandoned = scan.isAnySlotHeld ? await endLeasesOfDeadWorkers(engine) : [];
+  if (abandoned.length > 0) [startedMs, scan] = [monotonicMs(), await scanSlots(engine.store)];
+  const { candidates } = scan;
   const wakes = chooseWakes(candidates, memory, startedMs);
   remember(memory, candidates, wakes, startedMs);
   await Promise.race([wakeAll(engine, wakes, abandoned), pause(REDIS_WAIT_MAX_MS, null, { ref: false })]);
   const dead = candidates.filter((slot) => slot.dead).length;
   engine.observer.scanned(wakes.length, dead, monotonicMs() - startedMs);
+  return scan;
 }
 
 export interface ChosenWake {

@@ -19,6 +19,7 @@ const WAKES_APART_MS = 20;
 
 export interface SchedulerJob {
   readonly name: string;
+  /** Read again after each run. */
   readonly everyMs: number;
   /** An SQL condition without which the job has no work. One statement checks the conditions of all due jobs. */
   readonly onlyIf?: Statement;
@@ -58,16 +59,16 @@ export function startScheduler(engine: Engine, options: SchedulerOptions): Runni
 async function lead(engine: Engine, { leaseMs, jobs }: SchedulerOptions, sleep: Sleep): Promise<void> {
   const nextRunAtMs = new Map<string, number>();
   // Each tick renews the leader's lease, so there are at least three ticks in a lease.
-  const tickMs = Math.min(...jobs.map((job) => job.everyMs), leaseMs / 3);
-  const leadership = new Leadership(engine, LEADER_NAME, leaseMs);
+  const tickMs = () => Math.min(...jobs.map((job) => job.everyMs), leaseMs / 3);
+  using leadership = new Leadership(engine, LEADER_NAME, leaseMs);
   while (!sleep.isStopped) {
     const leaseEndMs = monotonicMs() + leaseMs;
     if ((await runAndReportError(engine, 'leading', () => leadership.getOrKeep())) !== true) {
-      await sleep.for(tickMs / 2);
+      await sleep.for(tickMs() / 2);
       continue;
     }
     await runDueJobs(engine, jobs, nextRunAtMs);
-    const nextTickMs = monotonicMs() + tickMs;
+    const nextTickMs = monotonicMs() + tickMs();
     while ((await sleep.untilWoken(nextTickMs)) && monotonicMs() < leaseEndMs) {
       await runJobsOfWake(engine, jobs);
       await sleep.for(WAKES_APART_MS);
@@ -86,8 +87,9 @@ async function runDueJobs(
   for (const job of jobs) {
     if (!isDue(job)) continue;
     if (job.onlyIf !== undefined) idle ??= await listIdleJobs(engine, jobs.filter(isDue));
-    nextRunAtMs.set(job.name, performance.now() + job.everyMs);
+    const startedMs = performance.now();
     if (!idle?.includes(job)) await runAndReportError(engine, job.name, () => job.runOnce(engine));
+    nextRunAtMs.set(job.name, startedMs + job.everyMs);
   }
 }
 

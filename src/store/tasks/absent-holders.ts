@@ -10,9 +10,19 @@ const tasks = alias(Task);
 
 export interface AbandonedSlot extends SlotRight {
   readonly taskIds: readonly string[] | null;
+  readonly presenceLock: string;
 }
 
-const SLOT_COLUMNS = pick(slots, 'stage', 'partnerOrgId', 'slotNo', 'holder', 'fence', 'taskIds');
+const SLOT_COLUMNS = pick(
+  slots,
+  'stage',
+  'partnerOrgId',
+  'slotNo',
+  'holder',
+  'fence',
+  'taskIds',
+  'presenceLock',
+);
 
 function isAbandoned(witness: Presence): Statement {
   return sql`${slots.holder} IS NOT NULL AND ${slots.leaseEnd} > SYSDATE(3) AND ${isHolderAbsent(slots, witness)}`;
@@ -22,6 +32,14 @@ function isAbandoned(witness: Presence): Statement {
 export function listAbandonedSlots(db: Db, witness: Presence): Promise<AbandonedSlot[]> {
   return db.many<AbandonedSlot>(
     sql`SELECT ${SLOT_COLUMNS} FROM ${slots.by('idx_slot_holder')} WHERE ${isAbandoned(witness)}`,
+  );
+}
+
+/** The slots that a process holds, even after their leases have ended. */
+export function listSlotsOfProcess(db: Db, lockName: string): Promise<AbandonedSlot[]> {
+  return db.many<AbandonedSlot>(
+    sql`SELECT ${SLOT_COLUMNS} FROM ${slots.by('idx_slot_holder')}
+         WHERE ${slots.holder} IS NOT NULL AND ${slots.presenceLock} = ${lockName} AND ${slots.presenceFence} = ${slots.fence}`,
   );
 }
 
@@ -37,7 +55,7 @@ export function lockSlotIfAbandoned(
   );
 }
 
-export async function hasCrashedTask(db: Db, { taskIds }: AbandonedSlot): Promise<boolean> {
+export async function hasCrashedTask(db: Db, { taskIds }: Pick<AbandonedSlot, 'taskIds'>): Promise<boolean> {
   const crashed = await db.maybeOne(
     sql`SELECT ${pick(tasks, 'id')} FROM ${tasks.by('PRIMARY')}
          WHERE ${tasks.id} IN (${taskIds ?? []}) AND ${tasks.crashCount} > 0 LIMIT 1`,

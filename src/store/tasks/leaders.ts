@@ -7,6 +7,7 @@
 import { hasLeaseExpired } from '../clock.ts';
 import type { Db } from '../db.ts';
 import { SchedulerLeader } from '../entities/engine.ts';
+import { QUICK } from '../silent-connections.ts';
 import { AS, alias, insertInto, is, pick, sql } from '../statement.ts';
 import { isHolderAbsent, type Presence, setMark } from './presence.ts';
 
@@ -73,6 +74,8 @@ export interface LeaderState {
   readonly state: 'OPEN' | 'TAKEN' | 'ABSENT';
   /** The last leader, even if its lease has expired. Null if it has stepped down. */
   readonly holder: string | null;
+  /** The presence lock of that leader, if it is free. */
+  readonly absentLock: string | null;
 }
 
 export async function readLeaderState(
@@ -82,13 +85,14 @@ export async function readLeaderState(
   witness: Presence | null,
 ): Promise<LeaderState> {
   const row = await db.maybeOne(
-    sql`SELECT ${pick(l, 'holder')}, ${isHolderAbsent(l, witness)} ${AS.numericOrNull('isAbsent')},
+    sql`SELECT ${pick(l, 'holder', 'presenceLock')}, ${isHolderAbsent(l, witness)} ${AS.numericOrNull('isAbsent')},
                (${l.holder} <> ${asker} AND NOT ${hasLeaseExpired(l.leaseEnd)}) ${AS.numericOrNull('isTaken')}
-          FROM ${l} WHERE ${is(l.name, name)}`,
+          FROM ${l} WHERE ${is(l.name, name)} ${QUICK}`,
   );
   const holder = row?.holder ?? null;
-  if (Number(row?.isTaken) !== 1) return { state: 'OPEN', holder };
-  return { state: Number(row?.isAbsent) === 1 ? 'ABSENT' : 'TAKEN', holder };
+  const absentLock = holder !== null && Number(row?.isAbsent) === 1 ? row!.presenceLock : null;
+  if (Number(row?.isTaken) !== 1) return { state: 'OPEN', holder, absentLock };
+  return { state: absentLock === null ? 'TAKEN' : 'ABSENT', holder, absentLock };
 }
 
 /** @returns whether the leader's lock was free */

@@ -10,8 +10,13 @@ import { AS, type Columns, joined, type Statement, sql } from '../statement.ts';
 export interface Presence {
   /** Unique to this start of the process. */
   readonly lockName: string;
-  /** False without the lock, and soon after its loss: other processes may then lack their locks although they live. */
+  /**
+   * False without the lock, and soon after its loss or a late beat: other processes may then lack their locks although
+   * they live.
+   */
   mayJudge(): boolean;
+  /** Until the result is disposed, the process loses its lock if it goes silent (ENG-28). */
+  beat(): Disposable;
 }
 
 type MarkedLease = Columns<'fence' | 'presenceLock' | 'presenceFence'>;
@@ -36,7 +41,7 @@ export function isHolderAbsent(lease: MarkedLease, witness: Presence | null): St
 }
 
 /** A server that does not know the witness's own lock was restarted or is another one, and proves nothing. */
-function isAbsent(lockName: Statement | string, witness: Presence | null): Statement {
+export function isAbsent(lockName: Statement | string, witness: Presence | null): Statement {
   if (!witness?.mayJudge()) return sql`FALSE`;
   // Some servers answer a lock name of NULL with an error.
   return sql`(IS_FREE_LOCK(COALESCE(${lockName}, ${witness.lockName})) = 1 AND IS_FREE_LOCK(${witness.lockName}) = 0)`;

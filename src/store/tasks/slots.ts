@@ -30,7 +30,7 @@ const stageSlot = alias(StageSlot, 's');
 const slots = alias(StageSlot);
 const task = alias(Task, 't');
 const tasks = alias(Task);
-/** Columns in `listWakeCandidates`: of its subquery `waiting`, of its result, and of its subquery `due`. */
+/** Columns in `scanSlots`: of its subquery `waiting`, of its result, and of its subquery `due`. */
 const waiting = picked(Task);
 const selected = picked(StageSlot);
 const due = picked(Task, 'due');
@@ -284,6 +284,12 @@ export interface WakeCandidate extends SlotKey {
   readonly dead: boolean;
 }
 
+export interface SlotScan {
+  readonly candidates: WakeCandidate[];
+  /** Whether a slot has a holder whose lease is valid. */
+  readonly isAnySlotHeld: boolean;
+}
+
 /**
  * Lists the slots for which a worker should be woken (ENG-7): slots whose lease has expired, and free slots whose
  * partner has due work. At the comparison stage, hand-overs that are in no task yet (`messageTaskId` 0) are due work
@@ -293,8 +299,8 @@ export interface WakeCandidate extends SlotKey {
  * partners without any. Both parts of `due` use a loose index scan, which reads one entry for each partner and stage.
  * Keep their exact form: without `claimable` in the GROUP BY, every waiting task would be read.
  */
-export async function listWakeCandidates(db: Db): Promise<WakeCandidate[]> {
-  const rows = await db.many<SlotKey & { fence: string; dead: number | string }>(
+export async function scanSlots(db: Db): Promise<SlotScan> {
+  const rows = await db.many<SlotKey & { fence: string; state: 'EXPIRED' | 'HELD' | 'FREE' }>(
     sql`WITH due AS (
        SELECT ${waiting.stage}, ${waiting.partnerOrgId} FROM (
          SELECT ${pick(tasks, 'stage', 'partnerOrgId')}, MIN(${tasks.nextExecuteTime}) first_due
@@ -305,11 +311,11 @@ export async function listWakeCandidates(db: Db): Promise<WakeCandidate[]> {
        UNION
        SELECT 'income-diff', ${handover.partnerOrgId} FROM ${handover.by('idx_handover_open')}
         WHERE ${handover.messageTaskId} = 0 GROUP BY ${handover.messageTaskId}, ${handover.partnerOrgId})
-     SELECT ${pick(stageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
-       FROM ${stageSlot.by('idx_slot_holder')}
-      WHERE ${stageSlot.holder} IS NOT NULL AND ${hasLeaseExpired(stageSlot.leaseEnd)}
+     SELECT ${pick(stageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')},
+            IF(${hasLeaseExpired(stageSlot.leaseEnd)}, 'EXPIRED', 'HELD') ${AS.text('state')}
+       FROM ${stageSlot.by('idx_slot_holder')} WHERE ${stageSlot.holder} IS NOT NULL
       UNION ALL
-     SELECT ${stageSlot.stage}, ${stageSlot.partnerOrgId}, ${stageSlot.slotNo}, ${stageSlot.fence}, 0
+     SELECT ${stageSlot.stage}, ${stageSlot.partnerOrgId}, ${stageSlot.slotNo}, ${stageSlot.fence}, 'FREE'
        FROM due STRAIGHT_JOIN ${stageSlot}
          ON ${stageSlot.stage} = ${due.stage} AND ${stageSlot.partnerOrgId} = ${due.partnerOrgId}
       WHERE ${stageSlot.holder} IS NULL
@@ -319,7 +325,14 @@ export async function listWakeCandidates(db: Db): Promise<WakeCandidate[]> {
                           WHERE ${partner.partnerOrgId} = ${stageSlot.partnerOrgId} AND ${partner.paused} = 1)
       ORDER BY ${selected.stage}, ${selected.partnerOrgId}, ${selected.slotNo}`,
   );
-  return rows.map(({ dead, ...slot }) => ({ ...slot, dead: Number(dead) === 1 }));
+  const candidates = rows
+    .filter(({ state }) => state !== 'HELD')
+    .map(({ state, ...slot }) => ({ ...slot, dead: state === 'EXPIRED' }));
+  return { candidates, isAnySlotHeld: rows.some(({ state }) => state === 'HELD') };
+}
+
+export async function listWakeCandidates(db: Db): Promise<WakeCandidate[]> {
+  return (await scanSlots(db)).candidates;
 }
 
 export async function countAllPartners(db: Db): Promise<number> {

@@ -10,6 +10,12 @@ interface OfLane {
 /** `formerWorker` is the name under which that process logs its own lines. */
 export type ClusterEvent =
   | { readonly event: 'worker found dead'; readonly formerWorker: string; readonly slots: number }
+  /** `formerWorker` is null if the process held no slot. */
+  | {
+      readonly event: 'silent process disconnected';
+      readonly formerWorker: string | null;
+      readonly sessions: number;
+    }
   | ({ readonly event: 'tasks rescued'; readonly tasks: number; readonly formerWorker: string } & OfLane)
   | ({ readonly event: 'worker fenced'; readonly slotNo: number } & OfLane)
   | ({ readonly event: 'task failed permanently'; readonly taskCode: string; readonly code: string } & OfLane)

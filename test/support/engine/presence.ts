@@ -4,6 +4,7 @@ import type { Db } from '../../../src/store/db.ts';
 import { keepConnections, Retirement } from '../../../src/store/kept-connections.ts';
 import { closeStore, openStore } from '../../../src/store/open-store.ts';
 import { AS, sql } from '../../../src/store/statement.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { PresenceLock, type PresenceLockOptions } from '../../../src/store/tasks/presence-lock.ts';
 import { eventually } from './engine.ts';
 
@@ -21,6 +22,7 @@ export async function openProcessPool(databaseUrl: string, poolMax = 6) {
 
 export interface LivingProcess {
   readonly presence: PresenceLock;
+  readonly store: Store;
   /** Resolves when the database has freed the lock. */
   die(): Promise<void>;
 }
@@ -36,6 +38,7 @@ export async function startLiving(
   if (fault !== null) throw fault;
   return {
     presence,
+    store,
     die: async () => {
       await presence.stop();
       await close();

@@ -10,6 +10,8 @@ export interface TcpProxy {
   cut(): void;
   /** Open connections stay half-open: no data arrives, and neither side is told. New connections work. */
   silence(): void;
+  /** Like `silence`, and new connections are refused until `restore` is called. */
+  loseHost(): void;
   restore(): void;
   /** New connections go to another server from now on. Open ones stay, as after a change in DNS. */
   redirectTo(serverUrl: string): void;
@@ -53,11 +55,16 @@ export async function startTcpProxy(serverUrl: string): Promise<TcpProxy> {
     isCut = true;
     for (const socket of sockets) socket.destroy();
   };
+  const silence = () => {
+    for (const socket of sockets) silent.add(socket);
+  };
   return {
     url: url.href,
     cut,
-    silence: () => {
-      for (const socket of sockets) silent.add(socket);
+    silence,
+    loseHost: () => {
+      isCut = true;
+      silence();
     },
     restore: () => {
       isCut = false;

@@ -147,3 +147,11 @@ function runningTasks(
        WHERE ${Tasks.status} = ${TaskStatus.RUNNING} AND ${Tasks.worker} IN (${workers})
          AND ${Tasks.stage} = COALESCE(${stage}, ${Tasks.stage}) LIMIT 50`);
 }
+
+/** Waits until the operating system shows that the process is stopped. */
+export async function untilStopped(pid: number): Promise<void> {
+  await until('the process to stand still', 60_000, async () =>
+    // T is the state of a stopped process. It follows the process's name, which is in brackets.
+    readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') T ') ? true : null,
+  );
+}
