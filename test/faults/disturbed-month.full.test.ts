@@ -1,6 +1,6 @@
 /**
  * Three workers, two API processes and two schedulers pay a month twice: once undisturbed, and once while processes are
- * killed and both servers restart. The seed fixes the order of the faults; their exact moments depend on the machine.
+ * killed or frozen, hosts are lost, and both servers restart. The seed fixes the order of the faults; their exact moments depend on the machine.
  */
 import { randomInt } from 'node:crypto';
 import { expect } from 'chai';
@@ -18,7 +18,7 @@ import { readSums } from './disturbed-month/sums.ts';
 const INSTANCE = 'disturbed-month';
 const SEED = process.env.ROOFTALLY_TEST_SEED || String(randomInt(2 ** 31));
 
-describe(`a month with killed processes and restarted servers (seed ${SEED})`, function () {
+describe(`a month with killed and frozen processes, and restarted servers (seed ${SEED})`, function () {
   this.timeout(1_800_000);
   let stack: Stack;
   let cluster: Cluster | null = null;
@@ -38,7 +38,7 @@ describe(`a month with killed processes and restarted servers (seed ${SEED})`, f
     removeSmallStack(INSTANCE);
   });
 
-  it('ENG-10 ENG-11 after twenty kills and a restart of MySQL and Redis, every sum equals that of an undisturbed month', async () => {
+  it('ENG-10 ENG-11 ENG-28 after twenty kills, four freezes, two lost hosts and a restart of MySQL and Redis, every sum equals that of an undisturbed month', async () => {
     cluster = await Cluster.start(stack, 'disturbed');
     const { store, environment } = cluster;
     const requests = new Requests(cluster, true);
@@ -65,9 +65,9 @@ describe(`a month with killed processes and restarted servers (seed ${SEED})`, f
 
     const { unanswered, discarded, submittedAgain } = requests.counts;
     noteFigure(
-      `a month of ${ROOFS} roofs with 20 kills and 2 restarts, with equal sums`,
+      `a month of ${ROOFS} roofs with 20 kills, 4 freezes, 2 lost hosts and 2 restarts, with equal sums`,
       `faults in ${new Set(faults.caused.map(({ step }) => step)).size} steps; ` +
-        `${rescues.flat().length} tasks rescued after ${rescues.length} kills; ` +
+        `${rescues.flat().length} tasks rescued after ${rescues.length} faults; ` +
         `${unanswered + discarded} requests repeated; ${requests.crashed.size} tasks CRASHED; ` +
         `${submittedAgain} orders submitted again`,
     );

@@ -7,6 +7,7 @@ import type { Stack } from '../../../src/stack/embedded-stack.ts';
 import { closeStore, openStore } from '../../../src/store/open-store.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { runExpecting } from '../../backups/commands.ts';
+import { startTcpProxy, type TcpProxy } from '../../support/faults/tcp-proxy.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import { ADMIN_TOKEN, until } from '../../support/system/rooftally.ts';
 import { spawnServe } from '../../support/system/worker-process.ts';
@@ -21,6 +22,8 @@ export interface Member {
   readonly name: string;
   readonly child: ChildProcess;
   readonly exited: Promise<unknown>;
+  /** The process's own way to the database. */
+  readonly proxy: TcpProxy;
   /** Null while the process starts. */
   url: string | null;
   isKilled: boolean;
@@ -52,13 +55,15 @@ export class Cluster {
     };
     await runExpecting(0, ['migrate'], environment);
     const cluster = new Cluster(await openStore(mikroOrmOptions({ databaseUrl, poolMax: 4 })), environment);
-    for (const role of ROLES) cluster.#add(role);
+    for (const role of ROLES) await cluster.#add(role);
     return cluster;
   }
 
-  #add(role: Role): void {
+  async #add(role: Role): Promise<void> {
+    const proxy = await startTcpProxy(this.environment.DATABASE_URL!);
     const name = `${role}-${this.#members.length + 1}`;
-    const member: Member = { role, name, url: null, isKilled: false, ...spawnServe(this, name, { role }) };
+    const process = spawnServe(this, name, { role, environment: { DATABASE_URL: proxy.url } });
+    const member: Member = { role, name, proxy, url: null, isKilled: false, ...process };
     this.#members.push(member);
     let output = '';
     for (const stream of [member.child.stdout!, member.child.stderr!])
@@ -95,12 +100,13 @@ export class Cluster {
   /** Returns when the process is dead. Its replacement is still starting then. */
   async killAndReplace(member: Member): Promise<void> {
     await kill(member);
-    if (this.#failure === null) this.#add(member.role);
+    if (this.#failure === null) await this.#add(member.role);
   }
 
   async stop(): Promise<void> {
     this.#failure ??= new Error('The cluster is stopped');
     await Promise.all(this.#members.map(kill));
+    await Promise.all(this.#members.map(({ proxy }) => proxy.close()));
     await closeStore(this.store);
   }
 }

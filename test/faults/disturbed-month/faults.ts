@@ -1,13 +1,15 @@
-/** Plans the kills and restarts of a month from a seed, and causes each of them while work is running. */
+/** Plans the kills, freezes and restarts of a month from a seed, and causes each of them while work is running. */
 import { Random } from '../../../examples/generator/random.ts';
 import { TaskStatus } from '../../../src/domain/tasks/task-status.ts';
+import { LEADER_NAME } from '../../../src/engine/scheduler/scheduler.ts';
 import type { Role } from '../../../src/process/options.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
+import { findLeader } from '../../../src/store/tasks/leaders.ts';
 import { listTasks, type StoredTask } from '../../support/engine/tasks.ts';
 import type { Member } from './cluster.ts';
 import type { Requests } from './repeating-client.ts';
 
-type Target = Role | 'mysql' | 'redis';
+type Target = Role | 'mysql' | 'redis' | 'frozen worker' | 'frozen leader' | 'lost host';
 
 /** Only their order and their moments are random, so that each run has every kind. */
 export const TARGETS: Readonly<Record<Target, number>> = {
@@ -16,17 +18,20 @@ export const TARGETS: Readonly<Record<Target, number>> = {
   scheduler: 5,
   mysql: 1,
   redis: 1,
+  'frozen worker': 3,
+  'frozen leader': 1,
+  'lost host': 2,
 };
 
 /** A step that ends too soon leaves its faults to the next. So the month's last step has none of its own. */
 const FAULTS_OF_STEP: Readonly<Record<string, number>> = {
-  stations: 2,
-  payees: 2,
-  'our own bills': 2,
-  'push through the API': 3,
+  stations: 3,
+  payees: 3,
+  'our own bills': 3,
+  'push through the API': 4,
   'check the bills': 1,
-  push: 3,
-  verify: 3,
+  push: 4,
+  verify: 4,
   select: 1,
   submit: 3,
   'payment list': 1,
@@ -38,7 +43,7 @@ const PASSED_CHANCES_MAX = 8;
 export interface Fault {
   readonly target: Target;
   readonly step: string;
-  /** The tasks that a killed worker has left RUNNING. */
+  /** The tasks that a killed or silent worker has left RUNNING. */
   readonly lostTasks: readonly StoredTask[];
 }
 
@@ -86,7 +91,9 @@ export class Faults {
   /** @returns null if there is nothing to hit at this moment */
   async #hit(target: Target, busy: readonly Member[]): Promise<StoredTask[] | null> {
     const { cluster, inFlight } = this.#requests;
-    if (target === 'worker') return this.#killIfStillBusy(this.#random.pick(busy));
+    if (target === 'frozen leader') return this.#freezeLeader();
+    if (target === 'worker' || target === 'frozen worker' || target === 'lost host')
+      return this.#hitIfStillBusy(target, this.#random.pick(busy));
     if (target === 'mysql' || target === 'redis') {
       // A process that starts without its servers ends, and its supervisor would start it again.
       await cluster.untilAllStarted();
@@ -103,15 +110,39 @@ export class Faults {
     return [];
   }
 
-  /** The worker is frozen for the check, so that it cannot end its tasks before the kill. */
-  async #killIfStillBusy(worker: Member): Promise<StoredTask[] | null> {
+  /** The worker is frozen for the check, so that it cannot end its tasks before the fault. */
+  async #hitIfStillBusy(target: Target, worker: Member): Promise<StoredTask[] | null> {
+    const { cluster } = this.#requests;
     worker.child.kill('SIGSTOP');
     if ((await this.#listRunningTasks([worker])).length === 0) {
       worker.child.kill('SIGCONT');
       return null;
     }
-    await this.#requests.cluster.killAndReplace(worker);
-    return this.#listRunningTasks([worker]);
+    // MySQL never learns that the sockets of a lost host are closed.
+    if (target === 'lost host') worker.proxy.loseHost();
+    if (target !== 'frozen worker') await cluster.killAndReplace(worker);
+    const lostTasks = await this.#listRunningTasks([worker]);
+    if (target === 'frozen worker')
+      await this.#thawWhen(worker, async () => (await this.#listRunningTasks([worker])).length === 0);
+    return lostTasks;
+  }
+
+  async #freezeLeader(): Promise<StoredTask[] | null> {
+    const { cluster } = this.#requests;
+    const readLeader = () => this.#requests.read(() => findLeader(cluster.store, LEADER_NAME));
+    const name = await readLeader();
+    const leader = cluster.listRunning('scheduler').find((one) => one.name === name);
+    if (leader === undefined) return null;
+    leader.child.kill('SIGSTOP');
+    await this.#thawWhen(leader, async () => ![null, name].includes(await readLeader()));
+    return [];
+  }
+
+  /** The woken process stays in the cluster, and must go on working. */
+  async #thawWhen(member: Member, isReplaced: () => Promise<boolean>): Promise<void> {
+    const what = `another process to take over from ${member.name}`;
+    await this.#requests.cluster.until(what, async () => (await isReplaced()) || null);
+    member.child.kill('SIGCONT');
   }
 
   async #listBusyWorkers(): Promise<Member[]> {
