@@ -40,6 +40,8 @@ export interface Company {
   readonly approverToken: string;
   /** Concerns that its orders have besides those that the benchmark's files cause. */
   readonly otherConcerns?: readonly ConcernReason[];
+  /** The day on which the bank pays, if the server's clocks cannot be moved to the month's pay day. */
+  readonly payDay?: () => string;
 }
 
 export interface Watcher {

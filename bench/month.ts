@@ -70,7 +70,7 @@ export async function payMonth(company: Company, index: number, watcher: Watcher
   const pages = (after: string, more: Subjects) =>
     showPages(company, watcher, { after, index }, Object.assign(subjects, more));
   const answer = async ({ api }: Partner, sent: readonly Transfer[], fails: (one: Transfer) => boolean) => {
-    await importFile(api, 'kind=results', resultsFile(sent, day, fails));
+    await importFile(api, 'kind=results', resultsFile(sent, company.payDay?.() ?? day, fails));
     await call('runJob', 'reconcile');
     return sent.filter((one) => !fails(one));
   };

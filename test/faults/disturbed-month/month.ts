@@ -9,7 +9,7 @@ import { approvePayees, importFile } from '../../../examples/errands/errands.ts'
 import { createApproverToken, createClerkToken } from '../../../examples/errands/second-parties.ts';
 import { untilIdle, untilPushesCompleted } from '../../../examples/errands/wait.ts';
 import { inSteps } from '../../../src/domain/in-steps.ts';
-import { shanghaiMonth } from '../../../src/domain/month.ts';
+import { dayOf, shanghaiMonth } from '../../../src/domain/month.ts';
 import { readAccountsState } from '../../../src/store/owed/stale-stations.ts';
 import { listPartnersInOtherMonth } from '../../../src/store/partners/payment-terms.ts';
 import type { Statement } from '../../../src/store/statement.ts';
@@ -39,7 +39,7 @@ export async function runMonth(requests: Requests, faults: Faults | null): Promi
     return behind.length === 0 || null;
   });
   await stepsOf(company, watcher)('push through the API', (partner) => pushEstimates(requests, partner));
-  await payMonth(company, 0, watcher);
+  await payMonth({ ...company, payDay: () => dayOf(new Date().toISOString()) }, 0, watcher);
   await untilPushesCompleted(server.store);
   await cluster.until('the accounts', async () => !(await readAccountsState(cluster.store)).isBehind || null);
   await untilIdle(server.store);
