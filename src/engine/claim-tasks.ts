@@ -1,6 +1,7 @@
 /**
  * Claims due tasks for a slot, in batches (ENG-8). Claiming sets a task to RUNNING and counts the attempt. Tasks whose
- * process has died are tried again together. After a second crash, each is claimed alone (ENG-11).
+ * process has died are tried again together, for one partner at a time. After a second crash, each is claimed alone
+ * (ENG-11).
  *
  * A batch of small tasks is filled up with more tasks (`lockDue`). A task whose row the database refuses to change is
  * postponed, so that it does not block the others (`setAside`). `claimInline` is for tasks that begin and end in one
@@ -14,7 +15,13 @@ import { causeOf, RowCountError } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
 import { isConflict } from '../store/store.ts';
 import { lockInlineTasks } from '../store/tasks/inline-tasks.ts';
-import { type DueTask, lockDueTasks, markRunning, postponeUnclaimed } from '../store/tasks/running-tasks.ts';
+import {
+  type DueChoice,
+  type DueTask,
+  lockDueTasks,
+  markRunning,
+  postponeUnclaimed,
+} from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type SlotRight } from '../store/tasks/slots.ts';
 import { listStopRequests } from '../store/tasks/stage-control.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -28,9 +35,15 @@ export interface Claim {
   readonly tasks: readonly ClaimedTask[];
   /** More tasks may be due than were claimed. Another slot may help, and this slot must be woken again. */
   readonly moreMayBeDue: boolean;
-  /** Nothing was claimed, because the first due task must run alone in the process (`turn-gate.ts`). */
-  readonly needsExclusiveTurn?: true;
+  /** Why nothing was claimed, although a task is due. */
+  readonly hindrance?: Hindrance;
 }
+
+export type Hindrance =
+  /** The first due task must run alone in the process (`turn-gate.ts`). */
+  | 'NEEDS_EXCLUSIVE_TURN'
+  /** The first due task was rescued, and the process runs rescued tasks of another partner (`rescue-gate.ts`). */
+  | 'WAITS_FOR_OTHER_RESCUE';
 
 /** No claim was made. More tasks may be due, so the slot must be woken again. */
 export const NO_CLAIM_MADE: Claim = { tasks: [], moreMayBeDue: true };
@@ -73,7 +86,6 @@ export async function markDueTasks(
   right: SlotRight,
   limit: number,
 ): Promise<Claim> {
-  const { stage, partnerOrgId } = right;
   const unclaimableIds: string[] = [];
   let due: Due;
   let candidates: readonly DueTask[];
@@ -81,12 +93,12 @@ export async function markDueTasks(
   // `markAllRunning` adds each refused task to `unclaimableIds`. If all candidates were refused, the loop tries the
   // tasks behind them.
   do {
-    due = await lockDue(tx, { stage, partnerOrgId, limit, except: unclaimableIds });
-    candidates = chooseBatch(engine, due.tasks);
+    due = await lockAllowed(engine, tx, right, { ...right, limit, except: unclaimableIds });
+    if (due.hindrance !== undefined) return { ...NO_CLAIM_MADE, hindrance: due.hindrance };
+    candidates = chooseBatch(due.tasks);
     claimed = await markAllRunning(engine, tx, right, candidates, unclaimableIds);
   } while (claimed.length === 0 && candidates.length > 0);
   reportClaim(engine, tx, right, claimed);
-  if (candidates.length === 0 && due.tasks.length > 0) return { ...NO_CLAIM_MADE, needsExclusiveTurn: true };
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
     moreMayBeDue: due.more || candidates.length < due.tasks.length,
@@ -125,13 +137,39 @@ interface Due {
   readonly tasks: readonly DueTask[];
   /** More tasks may be due than these. */
   readonly more: boolean;
+  /** The first of them cannot run now. */
+  readonly hindrance?: Hindrance;
+}
+
+/**
+ * Locks the first due tasks that this turn may run. A task that the next crash would fail runs only while the process
+ * runs no other turn (ENG-11).
+ */
+async function lockAllowed(
+  engine: Engine,
+  tx: Transaction,
+  right: SlotRight,
+  where: DueChoice,
+): Promise<Due> {
+  const due = await lockDue(tx, where);
+  const [first] = due.tasks;
+  if (first === undefined || first.crashCount === 0) return due;
+  if (mustRunAlone(first))
+    return engine.turns.hasSharedTurns ? { ...due, hindrance: 'NEEDS_EXCLUSIVE_TURN' } : due;
+  const admission = engine.turns.rescues.admit(right);
+  if (admission === 'pass-over') return lockAllowed(engine, tx, right, { ...where, withoutRescued: true });
+  return admission === 'wait' ? { ...due, hindrance: 'WAITS_FOR_OTHER_RESCUE' } : due;
+}
+
+function mustRunAlone({ crashCount }: DueTask): boolean {
+  return crashCount + 1 >= CRASHES_MAX;
 }
 
 /**
  * Locks `limit` due tasks, or more if they are small. Example: the limit is 50 stations with usually 12 bills each. If
  * the first 50 have only 300 bills, further tasks with up to 300 bills are added.
  */
-async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1]): Promise<Due> {
+async function lockDue(tx: Transaction, where: DueChoice): Promise<Due> {
   const { limit, except = [] } = where;
   const tasks = await lockDueTasks(tx, where);
   const { smallTasks } = routeOf(where.stage);
@@ -219,14 +257,11 @@ async function setAside(
   return [];
 }
 
-/**
- * The first due tasks with the same number of crashes, so that a repeated crash involves no new tasks. A task that the
- * next crash would fail is claimed alone, and only while the process runs no other turn (ENG-11).
- */
-function chooseBatch({ turns }: Engine, due: readonly DueTask[]): readonly DueTask[] {
-  const crashes = due[0]?.crashCount ?? 0;
-  if (crashes + 1 >= CRASHES_MAX) return turns.hasSharedTurns ? [] : due.slice(0, 1);
-  const end = due.findIndex((task) => task.crashCount !== crashes);
+/** The first due tasks with the same number of crashes, so that a repeated crash involves no new tasks (ENG-11). */
+function chooseBatch(due: readonly DueTask[]): readonly DueTask[] {
+  const [first] = due;
+  if (first === undefined || mustRunAlone(first)) return due.slice(0, 1);
+  const end = due.findIndex((task) => task.crashCount !== first.crashCount);
   return end < 0 ? due : due.slice(0, end);
 }
 

@@ -34,7 +34,9 @@ export async function takeSlot(engine: Engine, slot: SlotKey): Promise<TakenSlot
   const taken = await tryTake(engine, slot, attempt).catch(async (error) => {
     // The transaction may be committed although its answer was lost. Then this process holds the slot, but does not
     // work in it.
-    if (attempt.right !== null) await releaseSlotWithRetry(engine, attempt.right);
+    if (attempt.right === null) throw error;
+    await releaseSlotWithRetry(engine, attempt.right);
+    engine.turns.rescues.leave(attempt.right);
     throw error;
   });
   if (taken === null) engine.observer.claimLost(slot.stage);
@@ -50,6 +52,7 @@ interface Attempt {
 function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<TakenSlot | null> {
   return engine.store.transaction('take slot', async (tx) => {
     // The transaction may run again after a deadlock, so the value of an earlier run is cleared.
+    if (attempt.right !== null) engine.turns.rescues.leave(attempt.right);
     attempt.right = null;
 
     // 1. Lock the slot if it is free or its lease has expired. In the second case, take back the last holder's tasks.

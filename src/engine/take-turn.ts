@@ -13,7 +13,7 @@ import { routeOf } from '../../queues/route.ts';
 import { FencedOutError } from '../errors/errors.ts';
 import type { SlotKey } from '../store/tasks/slots.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
-import { type Claim, claimTasks } from './claim-tasks.ts';
+import { type Claim, claimTasks, type Hindrance } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import { releaseSlot, releaseSlotWithRetry } from './release-slot.ts';
 import { runBatch } from './run-batch.ts';
@@ -31,8 +31,8 @@ export type TurnOutcome =
   /** The slot was lost during the turn. */
   | 'FENCED';
 
-/** The slot is released, and its next task must run alone in the process (ENG-11). */
-type SlotOutcome = TurnOutcome | 'NEEDS_EXCLUSIVE_TURN';
+/** In the further cases the slot is released, and its next task cannot run beside the process's other turns (ENG-11). */
+type SlotOutcome = TurnOutcome | Hindrance;
 
 /** Other wakes wait in the stage's queue, so the time slice is shorter. The turn begins before this is known. */
 type Contended = boolean | Promise<boolean>;
@@ -46,11 +46,18 @@ export async function takeTurn(
   // A turn waits at the gate before it takes its slot, so no lease can expire meanwhile.
   const work = () => workInSlot(engine, handler, slot, options.contended);
   const outcome = await engine.turns.runShared(work);
+
+  // Rare: the next tasks were in a crash, and so were those that this process runs for another partner.
+  if (outcome === 'WAITS_FOR_OTHER_RESCUE') {
+    await engine.turns.rescues.wait();
+    await wakeQuietly(engine, slot);
+    return 'MORE';
+  }
   if (outcome !== 'NEEDS_EXCLUSIVE_TURN') return outcome;
 
   // Rare: the next task was in two crashes. If this process has long work, the scan finds the task later.
   const alone = await engine.turns.runExclusive(work);
-  return alone === null || alone === 'NEEDS_EXCLUSIVE_TURN' ? 'NOT_TAKEN' : alone;
+  return alone === 'IDLE' || alone === 'MORE' || alone === 'FENCED' ? alone : 'NOT_TAKEN';
 }
 
 async function workInSlot(
@@ -87,6 +94,8 @@ async function workInSlot(
     engine.observer.fenced(stage);
     engine.observer.tell({ event: 'worker fenced', stage, partnerOrgId, slotNo });
     return 'FENCED';
+  } finally {
+    engine.turns.rescues.leave(taken.right);
   }
 }
 
@@ -96,15 +105,18 @@ async function workWhileHeld(turn: Turn, first: Claim): Promise<SlotOutcome> {
   const { engine, right } = turn;
 
   // 1. If more than one batch is due, ask another worker to help.
-  if (first.moreMayBeDue && !first.needsExclusiveTurn) void wakeNextSlot(turn);
+  if (first.moreMayBeDue && first.hindrance === undefined) void wakeNextSlot(turn);
 
   // Special case: only the comparison stage has a preparation, which turns waiting hand-overs into tasks.
   let claim = turn.handler.prepare === undefined ? first : await prepareAndClaim(turn, first);
 
   // 2. Run batches. Each one claims the next; it claims none if nothing is due or the time slice is over.
-  while (claim.tasks.length > 0 && !engine.stopping.aborted) claim = await runBatch(turn, claim.tasks);
+  while (claim.tasks.length > 0 && !engine.stopping.aborted) {
+    claim = await runBatch(turn, claim.tasks);
+    if (claim.tasks.every((task) => task.crashCount === 0)) engine.turns.rescues.leave(right);
+  }
 
-  if (claim.needsExclusiveTurn) return 'NEEDS_EXCLUSIVE_TURN';
+  if (claim.hindrance !== undefined) return claim.hindrance;
 
   // 3. Queue the successor if work is left, before the slot is released.
   const isWorkLeft = claim.moreMayBeDue || claim.tasks.length > 0;

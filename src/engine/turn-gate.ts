@@ -3,11 +3,14 @@
  * every slot and stage. So a task that the next crash would fail needs the whole process for itself.
  */
 import { monotonicMs } from '../telemetry/clock.ts';
+import { RescueGate } from './rescue-gate.ts';
 
 /** An older turn has long work, such as reading a file. The process must not stand still until it ends. */
 const LONG_TURN_MS = 10_000;
 
 export class TurnGate {
+  /** Decides which of the shared turns may run tasks that were in one crash. */
+  readonly rescues = new RescueGate();
   /** The running shared turns, with the times at which they began. */
   readonly #shared = new Map<Promise<void>, number>();
   /** Resolves when the exclusive turn has ended. Null: none runs or waits. */

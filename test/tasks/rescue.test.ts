@@ -13,7 +13,7 @@
 
 import { expect } from 'chai';
 import { taskError } from '../../src/domain/tasks/task-error.ts';
-import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { sameText } from '../../src/domain/text.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
@@ -24,6 +24,7 @@ import { handBackHeld, listHeldTasks, rescueTasks, reviveCrashed } from '../../s
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { Slots, Tasks } from '../support/database/tables.ts';
+import { withStoppedClock } from '../support/engine/clock.ts';
 import {
   clearTasks,
   dueInMs,
@@ -125,6 +126,83 @@ describe('tasks: recovery after a crash', () => {
     await Promise.all(turns);
     expect(meanwhile).to.include({ status: TaskStatus.PENDING, runningAttempt: 0 });
     expect(await readTask(store, 'suspect')).to.include({ status: TaskStatus.SUCCESS, runningAttempt: 1 });
+  });
+
+  describe('rescued tasks of several partners', () => {
+    beforeEach(async () => {
+      await clearTasks(store);
+      for (const partnerOrgId of ['0', '7', '8']) await makeSlots(store, 2, partnerOrgId);
+    });
+
+    const turnOf = (partnerOrgId: string, slotNo = 1, { engine, toy } = next) =>
+      takeTurn(engine, toy, slotOf(slotNo, partnerOrgId), { contended: false });
+    /** Begins a turn whose task runs until the returned function is called. */
+    async function runRescued(partnerOrgId: string) {
+      await makeTask(store, 'running', { partner_org_id: partnerOrgId, crash_count: 1 });
+      const [begun, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<undefined>()];
+      next.toy.script('running', () => {
+        begun.resolve();
+        return mayEnd.promise;
+      });
+      const running = turnOf(partnerOrgId);
+      await begun.promise;
+      return () => {
+        mayEnd.resolve(undefined);
+        return running;
+      };
+    }
+
+    for (const [what, first, second] of [
+      ['another partner', '8', '7'],
+      ['another slot of no partner', '0', '0'],
+    ] as const)
+      it(`ENG-11 a rescued task waits while its process runs one of ${what}, and its slot is then woken`, () =>
+        withStoppedClock(async () => {
+          const end = await runRescued(first);
+          await makeTask(store, 'waiting', { partner_org_id: second, crash_count: 1 });
+          const { fence } = (await readSlot(store, slotOf(2, second)))!;
+          const waiting = turnOf(second, 2);
+          await eventually('the slot to be taken and released', async () => {
+            const slot = await readSlot(store, slotOf(2, second));
+            return slot?.fence !== fence && slot?.holder === null;
+          });
+          const meanwhile = await readTask(store, 'waiting');
+          // Otherwise the first turn would take the waiting task of its own lane.
+          await changeTasks(store, { taskCode: 'waiting' }, { activation: Activation.STOPPED });
+          await end();
+          expect(meanwhile).to.include({ status: TaskStatus.PENDING, runningAttempt: 0 });
+          expect(await waiting).to.equal('MORE');
+          await changeTasks(store, { taskCode: 'waiting' }, { activation: Activation.ACTIVE });
+          expect(await turnOf(second, 2)).to.equal('IDLE');
+          expect(await effectKeys(store)).to.have.members(['running', 'waiting']);
+        }));
+
+    it('ENG-11 the same partner’s rescued tasks, tasks without a crash and other processes do not wait', async () => {
+      const end = await runRescued('8');
+      await makeTask(store, 'same partner', { partner_org_id: '8', crash_count: 1 });
+      await makeTask(store, 'no crash');
+      const outcomes = [await turnOf('8', 2), await turnOf('7')];
+      await makeTask(store, 'other process', { crash_count: 1 });
+      outcomes.push(await turnOf('7', 1, makeEngine(store, { worker: 'worker-other' })));
+      const done = await effectKeys(store);
+      await end();
+      expect(outcomes).to.deep.equal(['IDLE', 'IDLE', 'IDLE']);
+      expect(done).to.have.members(['same partner', 'no crash', 'other process']);
+    });
+
+    it('ENG-11 ENG-21 beside another partner’s long rescued task, the tasks behind a rescued one go on', () =>
+      withStoppedClock(async (setMs) => {
+        const end = await runRescued('8');
+        await makeTask(store, 'rescued', { crash_count: 1, due_in_s: -9_000 });
+        await makeTask(store, 'behind');
+        setMs(2_000);
+        await turn();
+        const done = await effectKeys(store);
+        await end();
+        expect(done).to.deep.equal(['behind']);
+        await turn();
+        expect(await effectKeys(store)).to.have.members(['running', 'behind', 'rescued']);
+      }));
   });
 
   it('ENG-11 after the third crash a task is FAILED with CRASHED and is not claimed again, and the handler is informed', async () => {

@@ -45,25 +45,26 @@ const isRenewed = (ids: readonly string[]) => sql`
   (${t.id} IN (${ids}) AND ${t.activation} = ${Activation.ACTIVE}
                        AND ${t.delFlag} = 0)`;
 
+export interface DueChoice {
+  readonly stage: StageName;
+  readonly partnerOrgId: string;
+  readonly limit: number;
+  readonly except?: readonly string[];
+  /** Leaves out the tasks that were in a crash (ENG-11). */
+  readonly withoutRescued?: true;
+  /**
+   * If given, only the tasks in `ids` are considered. `renewed` are those that this transaction has requested again
+   * without writing it yet. They count as due, unless they are stopped.
+   */
+  readonly among?: { readonly ids: readonly string[]; readonly renewed: readonly string[] };
+}
+
 /**
  * Locks the due tasks of one partner at one stage, in the order of the claiming index (ENG-8). Skips rows that another
  * transaction has locked. Returns nothing while the stage or the partner is paused (ENG-14). Uses `NOW(3)`, because
  * with `SYSDATE` the index could not be used.
  */
-export async function lockDueTasks(
-  db: Db,
-  where: {
-    readonly stage: StageName;
-    readonly partnerOrgId: string;
-    readonly limit: number;
-    readonly except?: readonly string[];
-    /**
-     * If given, only the tasks in `ids` are considered. `renewed` are those that this transaction has requested again
-     * without writing it yet. They count as due, unless they are stopped.
-     */
-    readonly among?: { readonly ids: readonly string[]; readonly renewed: readonly string[] };
-  },
-): Promise<DueTask[]> {
+export async function lockDueTasks(db: Db, where: DueChoice): Promise<DueTask[]> {
   const except = where.except ?? [];
   const { among } = where;
   const isWanted =
@@ -80,6 +81,7 @@ export async function lockDueTasks(
         AND (SELECT COUNT(*) FROM ${partner}
               WHERE ${partner.partnerOrgId} = ${where.partnerOrgId} AND ${partner.paused} = 1) = 0
         ${except.length === 0 ? sql`` : sql`AND ${t.id} NOT IN (${except})`}
+        ${where.withoutRescued ? sql`AND ${t.crashCount} = 0` : sql``}
       ORDER BY ${among === undefined ? sql`${t.nextExecuteTime}, ${t.retryCount}, ${t.id}` : t.id}
       LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`,
   );

@@ -1,0 +1,49 @@
+/**
+ * Keeps the rescued tasks of different partners apart in a process (ENG-11). One of them may have caused the crash. If
+ * they ran together again, all would get a second crash, and then run one by one.
+ */
+import { setTimeout as pause } from 'node:timers/promises';
+import { NO_PARTNER } from '../domain/ids.ts';
+import type { SlotRight } from '../store/tasks/slots.ts';
+import { monotonicMs } from '../telemetry/clock.ts';
+
+/** An older batch has long work, such as reading a file. Other partners' work must not stand still until it ends. */
+const LONG_BATCH_MS = 2_000;
+
+/** `wait`: another partner's rescued tasks will end soon. `pass-over`: they take long, so claim other tasks. */
+export type Admission = 'admitted' | 'wait' | 'pass-over';
+
+export class RescueGate {
+  /** The turns that have claimed rescued tasks, with the time of the claim. All belong to one partner. */
+  readonly #admitted = new Map<SlotRight, number>();
+  #emptied = Promise.withResolvers<void>();
+
+  /** @param right stands for its turn, which must pass the same object to `leave` */
+  admit(right: SlotRight): Admission {
+    if (this.#admitted.keys().some((other) => !isSamePartner(right, other)))
+      return this.#leftMs() > 0 ? 'wait' : 'pass-over';
+    this.#admitted.set(right, monotonicMs());
+    return 'admitted';
+  }
+
+  leave(right: SlotRight): void {
+    if (!this.#admitted.delete(right) || this.#admitted.size > 0) return;
+    this.#emptied.resolve();
+    this.#emptied = Promise.withResolvers();
+  }
+
+  /** Resolves when no rescued tasks run, or when they have turned out to be long work. */
+  async wait(): Promise<void> {
+    if (this.#admitted.size === 0) return;
+    await Promise.race([this.#emptied.promise, pause(Math.max(0, this.#leftMs()), null, { ref: false })]);
+  }
+
+  #leftMs(): number {
+    return Math.min(...this.#admitted.values()) + LONG_BATCH_MS - monotonicMs();
+  }
+}
+
+/** Tasks that belong to no partner may have the files of different partners, so each of their slots stands alone. */
+function isSamePartner(one: SlotRight, other: SlotRight): boolean {
+  return one === other || (one.partnerOrgId === other.partnerOrgId && one.partnerOrgId !== NO_PARTNER);
+}
