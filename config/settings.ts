@@ -170,7 +170,7 @@ const work = {
   ROOFTALLY_IMPORT_SLOTS: between(1, 64)
     .default(3)
     .describe(
-      'How many files all workers together check or import at the same time, at most 64. Raise it with many workers, and give all API processes the same value.',
+      'How many files all workers together check or import at the same time, at most 64. Large files leave one of several slots to small ones. Raise it with many workers, and give all API processes the same value.',
     ),
   ROOFTALLY_BULK_SLOTS: between(1, 64)
     .default(2)

@@ -134,7 +134,7 @@ export const route: readonly StageRoute[] = [
     attemptsMax: 8,
     backOff: exponentialBackOff,
   },
-  /** Checks uploaded files, and imports those of all other kinds. A large file leaves slots for small ones (IMP rules). */
+  /** Checks uploaded files, and imports those of all other kinds. Large files leave one slot to small ones (ENG-29). */
   {
     stage: 'import',
     taskType: 'FILE_IMPORT',

@@ -9,12 +9,14 @@
  */
 
 import { routeOf } from '../../queues/route.ts';
+import { isKeptForSmallTasks, isLargeTask } from '../domain/tasks/large-tasks.ts';
 import { taskError } from '../domain/tasks/task-error.ts';
 import { TaskStatus } from '../domain/tasks/task-status.ts';
 import { causeOf, RowCountError } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
 import { isConflict } from '../store/store.ts';
 import { lockInlineTasks } from '../store/tasks/inline-tasks.ts';
+import { countSlots } from '../store/tasks/parts.ts';
 import {
   type DueChoice,
   type DueTask,
@@ -37,6 +39,8 @@ export interface Claim {
   readonly moreMayBeDue: boolean;
   /** Why nothing was claimed, although a task is due. */
   readonly hindrance?: Hindrance;
+  /** Large tasks are due, which only the slots before this one take (ENG-29). */
+  readonly leavesLargeTasks?: true;
 }
 
 export type Hindrance =
@@ -102,6 +106,7 @@ export async function markDueTasks(
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
     moreMayBeDue: due.more || candidates.length < due.tasks.length,
+    ...(due.leavesLargeTasks && { leavesLargeTasks: true }),
   };
 }
 
@@ -133,12 +138,10 @@ function reportClaim(
   tx.afterCommit(() => engine.observer.claimed(stage, waitedMs.length, waitedMs));
 }
 
-interface Due {
+interface Due extends Pick<Claim, 'hindrance' | 'leavesLargeTasks'> {
   readonly tasks: readonly DueTask[];
   /** More tasks may be due than these. */
   readonly more: boolean;
-  /** The first of them cannot run now. */
-  readonly hindrance?: Hindrance;
 }
 
 /**
@@ -153,7 +156,13 @@ async function lockAllowed(
 ): Promise<Due> {
   const due = await lockDue(tx, where);
   const [first] = due.tasks;
-  if (first === undefined || first.crashCount === 0) return due;
+  if (first === undefined) return due;
+  const isLarge = !where.withoutLarge && isLargeTask(first.taskData);
+  if (isLarge && isKeptForSmallTasks(right.slotNo, await countSlots(tx, right))) {
+    const small = await lockAllowed(engine, tx, right, { ...where, withoutLarge: true });
+    return { ...small, leavesLargeTasks: true };
+  }
+  if (first.crashCount === 0) return due;
   if (mustRunAlone(first))
     return engine.turns.hasSharedTurns ? { ...due, hindrance: 'NEEDS_EXCLUSIVE_TURN' } : due;
   const admission = engine.turns.rescues.admit(right);

@@ -106,6 +106,7 @@ async function workWhileHeld(turn: Turn, first: Claim): Promise<SlotOutcome> {
 
   // 1. If more than one batch is due, ask another worker to help.
   if (first.moreMayBeDue && first.hindrance === undefined) void wakeNextSlot(turn);
+  if (first.leavesLargeTasks) void wakeEarlierSlots(turn);
 
   // Special case: only the comparison stage has a preparation, which turns waiting hand-overs into tasks.
   let claim = turn.handler.prepare === undefined ? first : await prepareAndClaim(turn, first);
@@ -158,6 +159,11 @@ function sliceLimits(engine: Engine, contended: Contended): TurnLimits {
 /** Wakes the partner's next slot, so that another worker helps. If there is no such slot, this has no effect. */
 async function wakeNextSlot({ engine, right }: Turn): Promise<void> {
   await wakeQuietly(engine, { ...right, slotNo: right.slotNo + 1 });
+}
+
+/** The scan prefers the slot that was taken last. If the wakes of the others were lost, it would not repeat them. */
+async function wakeEarlierSlots({ engine, right }: Turn): Promise<void> {
+  for (let slotNo = 1; slotNo < right.slotNo; slotNo++) await wakeQuietly(engine, { ...right, slotNo });
 }
 
 /** A failed wake is only reported, because the scan finds the work (ENG-7). */

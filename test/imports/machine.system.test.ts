@@ -295,6 +295,51 @@ describe('imports: the machine', () => {
     expect((await imports.show(id)).rows.CREATED).to.equal(2);
   });
 
+  describe('large files', () => {
+    // The blank lines make a file large, and cost its check nothing.
+    const large = (file: string) => file + '\n'.repeat(256 * 1024);
+    const upload = async (query: string, file: string) => (await imports.upload(query, file)).body.id;
+    const statesOf = (...ids: string[]) => Promise.all(ids.map(async (id) => (await imports.show(id)).state));
+
+    it('ENG-29 the last slot checks a small file before earlier large ones, and wakes the other slots for these', async () => {
+      const ids = [];
+      for (const file of [large('站号\nBIG-1'), large('站号\nBIG-2'), '站号\nSMALL-1'])
+        ids.push(await upload('kind=stations', file));
+      worker.wake.slots.length = 0;
+      expect(await imports.turn(3)).to.equal('IDLE');
+      expect(await statesOf(...ids)).to.deep.equal(['CHECKING', 'CHECKING', 'CHECKED']);
+      expect(worker.wake.slots).to.include.members(['import/0/1', 'import/0/2']);
+      while ((await imports.turn(2)) === 'MORE');
+      expect(await statesOf(...ids)).to.deep.equal(['CHECKED', 'CHECKED', 'CHECKED']);
+    });
+
+    it('ENG-29 a single slot checks large files too', async () => {
+      testStore.store.sharedSlots = { import: 1 };
+      const id = await upload('kind=stations', large('站号\nBIG-3')).finally(() => {
+        testStore.store.sharedSlots = {};
+      });
+      await imports.turn(1);
+      expect(await statesOf(id)).to.deep.equal(['CHECKED']);
+    });
+
+    it('ENG-29 the last slot writes a large file in steps, but makes no large push and checks no large undo', async () => {
+      const { partnerOrgId } = await makePartner(testStore.store);
+      await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+      const bills = await imports.check(
+        `kind=bills&partner=${partnerOrgId}`,
+        large('合作方站号,账期,租金\nS-1,2026-01,12.50'),
+      );
+      const stations = await imports.check('kind=stations', large('站号\nBIG-4'));
+      for (const { id } of [bills, stations]) await plane.ask('POST', `/imports/${id}/start`, {});
+      while ((await imports.turn(3)) === 'MORE');
+      const undo = (await plane.ask('POST', `/imports/${stations.id}/undo`, {})).body;
+      await imports.turn(3);
+      expect(await statesOf(bills.id, stations.id, undo.id)).to.deep.equal(['RUNNING', 'DONE', 'CHECKING']);
+      await imports.runTasks();
+      expect(await statesOf(bills.id, undo.id)).to.deep.equal(['DONE', 'CHECKED']);
+    });
+  });
+
   it('ENG-21 ENG-9 long work extends its lease, and writes nothing once the slot is lost', async () => {
     const { store } = testStore;
     const uploaded = await imports.upload('kind=stations', '站号\nLEASE-1');

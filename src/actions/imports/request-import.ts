@@ -4,11 +4,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { NO_PARTNER } from '../../domain/ids.ts';
 import { findAnswer, REVIEW_MARKER } from '../../domain/imports/doubt.ts';
 import type { ImportChoices, RowRefusal } from '../../domain/imports/import.ts';
-import { checkTaskOf, type ImportTask, runTaskOf } from '../../domain/imports/import-state.ts';
+import { checkTaskOf, type ImportTask, isLargeImport, runTaskOf } from '../../domain/imports/import-state.ts';
 import { BILL_KINDS } from '../../domain/imports/recognition.ts';
 import { isUnnamed } from '../../domain/imports/text-marks.ts';
 import { answersAboutWords, withoutRecalledWords } from '../../domain/imports/unknown-words.ts';
 import { latestBasis } from '../../domain/ledger/payment-terms.ts';
+import { LARGE_MARK } from '../../domain/tasks/large-tasks.ts';
 import { Activation } from '../../domain/tasks/task-status.ts';
 import type { Language } from '../../domain/text.ts';
 import { acceptSharedTask } from '../../engine/accept-tasks.ts';
@@ -79,7 +80,9 @@ export async function requestCheck(
     await requireValidAnswers(tx, stored, choices.statements?.answers);
     const checkNo = stored.checkNo + 1;
     await beginCheck(tx, importId, checkNo, await mergeChoices(tx, stored, choices));
-    await acceptImportTask(tx, checkTaskOf(importId, checkNo), { importId, checkNo });
+    const read = stored.undoesImportId === null ? stored : (await findImport(tx, stored.undoesImportId))!;
+    const data = { importId, checkNo, ...(isLargeImport(read) && LARGE_MARK) };
+    await acceptImportTask(tx, checkTaskOf(importId, checkNo), data);
     // A new check also returns a withdrawn file to the clerks' inbox.
     const isReturned = stored.choices?.isHandedOver && stored.choices.declinedBy !== undefined;
     if (choices.isHandedOver || isReturned)
@@ -173,9 +176,15 @@ export interface ImportStart {
  * @throws RefusedError
  */
 export async function startImport(store: Store, start: ImportStart): Promise<void> {
-  await startWith(store, start, (tx, { id, kind }) =>
-    acceptImportTask(tx, runTaskOf(id, kind), { importId: id }),
-  );
+  await startWith(store, start, (tx, stored) => {
+    const data = { importId: stored.id, ...(hasLongWork(stored) && isLargeImport(stored) && LARGE_MARK) };
+    return acceptImportTask(tx, runTaskOf(stored.id, stored.kind), data);
+  });
+}
+
+/** Other imports are written in steps, and give up their slot after each time slice (ENG-21). */
+function hasLongWork({ kind, undoesImportId }: StoredImport): boolean {
+  return undoesImportId === null && ('push' in KINDS[kind] || 'followUp' in KINDS[kind]);
 }
 
 /** @param arrange sees to it that the rows are written */

@@ -21,6 +21,17 @@ export interface ImportTask {
   readonly taskCode: string;
 }
 
+/** Each is about as much as a worker checks in a second or two. */
+const SMALL_FILE = { bytesMax: 256 * 1024, rowsMax: 5_000 };
+
+/** The rows are known only after a check, and an undo has no file (ENG-29). */
+export function isLargeImport(size: {
+  readonly fileBytes: number | null;
+  readonly rowCount: number | null;
+}): boolean {
+  return (size.fileBytes ?? 0) > SMALL_FILE.bytesMax || (size.rowCount ?? 0) > SMALL_FILE.rowsMax;
+}
+
 export function checkTaskOf(importId: string, checkNo: number): ImportTask {
   return { stage: 'import', taskCode: `IMPORT-CHECK:${importId}:${checkNo}` };
 }

@@ -41,6 +41,8 @@ const IS_DUE = sql`(${t.claimable} = 1 AND ${t.nextExecuteTime} <= NOW(3))`;
  * tasks up to the limit, and `lockDueTasks` leaves out those that are not due yet.
  */
 const MAY_BE_DUE = sql`(${t.claimable} = 1 AND (${t.nextExecuteTime} <= NOW(3) /*M! OR TRUE */))`;
+/** The same as `isLargeTask`. */
+const IS_LARGE = sql`COALESCE(JSON_CONTAINS(${t.taskData}, 'true', '$.isLarge'), 0)`;
 const isRenewed = (ids: readonly string[]) => sql`
   (${t.id} IN (${ids}) AND ${t.activation} = ${Activation.ACTIVE}
                        AND ${t.delFlag} = 0)`;
@@ -52,6 +54,8 @@ export interface DueChoice {
   readonly except?: readonly string[];
   /** Leaves out the tasks that were in a crash (ENG-11). */
   readonly withoutRescued?: true;
+  /** Leaves out the tasks that are marked as large (ENG-29). */
+  readonly withoutLarge?: true;
   /**
    * If given, only the tasks in `ids` are considered. `renewed` are those that this transaction has requested again
    * without writing it yet. They count as due, unless they are stopped.
@@ -82,6 +86,7 @@ export async function lockDueTasks(db: Db, where: DueChoice): Promise<DueTask[]>
               WHERE ${partner.partnerOrgId} = ${where.partnerOrgId} AND ${partner.paused} = 1) = 0
         ${except.length === 0 ? sql`` : sql`AND ${t.id} NOT IN (${except})`}
         ${where.withoutRescued ? sql`AND ${t.crashCount} = 0` : sql``}
+        ${where.withoutLarge ? sql`AND NOT ${IS_LARGE}` : sql``}
       ORDER BY ${among === undefined ? sql`${t.nextExecuteTime}, ${t.retryCount}, ${t.id}` : t.id}
       LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`,
   );
