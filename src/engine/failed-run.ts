@@ -56,8 +56,8 @@ async function resultOf(
 ): Promise<TaskResult> {
   const { thrown, recordingError } = failed;
   if (faultOf(failed) === 'outage') {
-    const { code, text } = toFailure(recordingError ?? thrown);
-    return { kind: 'outage', code, text };
+    const { code, text, coded } = toFailure(recordingError ?? thrown);
+    return { kind: 'outage', code, text, coded };
   }
   if (recordingError !== null) return postponeUnrecorded(task, recordingError);
   if (hasMetLock(thrown)) return WAITS_FOR_LOCK;

@@ -2,14 +2,14 @@
  * Tells whether work failed because of the infrastructure, such as the database, and not because of the task (ENG-13).
  * Such a fault affects all tasks, so it must not use up their attempts.
  */
-import { toFailure } from '../errors/errors.ts';
+import { isStorageUnavailable, toFailure } from '../errors/errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
 import { hasMetLock } from './lock-wait.ts';
 
 export type InfrastructureFault =
   /**
-   * The database is unavailable, read-only, full or overloaded. The task waits until this is over, and no attempt is
-   * counted.
+   * The database is unavailable, read-only, full or overloaded, or no temporary file can be written. The task waits
+   * until this is over, and no attempt is counted.
    */
   | 'outage'
   /**
@@ -56,9 +56,9 @@ export function updateFaultCounts(faults: ConsecutiveFaults, fault: Infrastructu
 /** How long statements may be refused for an unknown reason before this can end a task. */
 export const UNKNOWN_ERROR_GRACE_PERIOD_S = 3_600;
 
-/** @returns null if the database is not the cause, for example after an error in the work, or a wait for a lock */
+/** @returns null if the infrastructure is not the cause, for example after an error in the work, or a wait for a lock */
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
-  if (isDatabaseUnavailable(thrown)) return 'outage';
+  if (isDatabaseUnavailable(thrown) || isStorageUnavailable(thrown)) return 'outage';
   if (hasMetLock(thrown)) return null;
   // `toFailure` gives 'platform' for an unknown error: one that is neither a programming error nor refused data.
   const { affects, cause } = toFailure(thrown);

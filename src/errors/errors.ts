@@ -112,6 +112,21 @@ export function unavailable(code: string, what: Text, cause: unknown): RefusedEr
   return new RefusedError('unavailable', code, detail, {}, { headers, cause });
 }
 
+const STORAGE_UNAVAILABLE = 'STORAGE_UNAVAILABLE';
+
+/** Refuses work that needs a temporary file. @param cause the error of the file system */
+export function storageUnavailable(cause: unknown): RefusedError {
+  const what = {
+    en: 'The server cannot write temporary files at the moment.',
+    zh: '服务器暂时无法写入临时文件。',
+  };
+  return unavailable(STORAGE_UNAVAILABLE, what, cause);
+}
+
+export function isStorageUnavailable(thrown: unknown): thrown is RefusedError {
+  return thrown instanceof RefusedError && thrown.code === STORAGE_UNAVAILABLE;
+}
+
 /** Whether the request must be changed. A refusal that names a time to wait is not final. */
 export function isFinalRefusal(thrown: unknown): thrown is RefusedError {
   return thrown instanceof RefusedError && !('Retry-After' in thrown.headers);
@@ -155,6 +170,11 @@ export function assert(condition: unknown, message: string): asserts condition {
  */
 export function toFailure(thrown: unknown): Failure {
   if (thrown instanceof Failure) return thrown;
+  if (isStorageUnavailable(thrown))
+    return new TaskFailure(STORAGE_UNAVAILABLE, causeOf(thrown.cause), {
+      affects: 'platform',
+      cause: thrown,
+    });
   const error = thrown instanceof Error ? thrown : new Error(textOf(thrown));
   // The message is stored and shown: it must not quote the values of a statement.
   const text = textOf(error);

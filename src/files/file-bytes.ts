@@ -1,9 +1,5 @@
-/** Access to the bytes of a file that is being read, and temporary files for what does not fit into memory. */
-import { randomUUID } from 'node:crypto';
+/** Access to the bytes of a file that is being read. */
 import { readSync, writeSync } from 'node:fs';
-import { type FileHandle, open, unlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 
 export interface FileBytes {
   readonly size: number;
@@ -32,19 +28,6 @@ export function bytesOnDisk(fd: number, size: number): FileBytes {
 export function* chunksOf(file: FileBytes, start = 0, end = file.size): Generator<Buffer> {
   for (let at = start; at < Math.min(end, file.size); at += CHUNK_BYTES)
     yield file.read(at, Math.min(CHUNK_BYTES, end - at));
-}
-
-/** The file has no name, so the system removes it when it is closed, also if the process is killed. */
-export async function openTemporaryFile(directory = tmpdir()): Promise<FileHandle> {
-  const path = join(directory, `rooftally-temporary-${randomUUID()}`);
-  const file = await open(path, 'wx+', 0o600);
-  try {
-    await unlink(path);
-    return file;
-  } catch (error) {
-    await file.close();
-    throw error;
-  }
 }
 
 export function appendSync(fd: number, bytes: Uint8Array): void {

@@ -11,7 +11,7 @@
 
 import { type FileHandle, open } from 'node:fs/promises';
 import PQueue from 'p-queue';
-import { bytesInMemory, bytesOnDisk, openTemporaryFile } from './file-bytes.ts';
+import { bytesInMemory, bytesOnDisk } from './file-bytes.ts';
 import type { FormSheet } from './form-builder.ts';
 import { HeadingMatcher } from './headings.ts';
 import { findFormat, findWorkbookFormat, type ParseRequest, parseTable } from './parse-table.ts';
@@ -20,6 +20,7 @@ import type { StoredRow } from './sheet-reader.ts';
 import type { FileTable, ReadOptions, RowFault, Table, TableColumns, TableLayout } from './table.ts';
 import { TableBuilder, type TableIndex } from './table-builder.ts';
 import { headingsMissing, headingTwice, noFile, TABLE_LIMITS, tooManyBytes } from './table-refusals.ts';
+import { appendToTemporaryFile, openTemporaryFile, orStorageUnavailable } from './temporary-file.ts';
 import type { UpperRows } from './upper-rows.ts';
 
 export { normaliseHeading } from './headings.ts';
@@ -168,7 +169,7 @@ async function readSource(
   }
   const read = async () => {
     await using copy = 'bytes' in source ? await openTemporaryFile(options.temporaryDir) : null;
-    if ('bytes' in source) await copy!.writeFile(source.bytes);
+    if ('bytes' in source) await appendToTemporaryFile(copy!, source.bytes);
     return await readInWorker((given ?? copy)!, size, request, options);
   };
   let reading: Promise<StoredRows> | undefined;
@@ -194,7 +195,7 @@ async function readInWorker(
     options.onProgress?.(index.rowCount);
     const readGroup = async (no: number) => {
       const bytes = Buffer.allocUnsafe(offsets[no + 1]! - offsets[no]!);
-      const { bytesRead } = await rows.read(bytes, 0, bytes.length, offsets[no]!);
+      const { bytesRead } = await orStorageUnavailable(() => rows.read(bytes, 0, bytes.length, offsets[no]!));
       return bytes.toString('utf8', 0, bytesRead);
     };
     return { index, readGroup, close: () => rows.close() };

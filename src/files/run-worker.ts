@@ -7,7 +7,7 @@
 import { fork } from 'node:child_process';
 import type { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { RefusedError } from '../errors/errors.ts';
+import { RefusedError, storageUnavailable } from '../errors/errors.ts';
 import type { ReadOptions } from './table.ts';
 import { tooMany, unreadable, xlsNeedsTooMuchMemory } from './table-refusals.ts';
 import type { WorkerInput, WorkerMessage } from './table-worker.ts';
@@ -45,6 +45,10 @@ export async function runWorker(
     if ('refusal' in message) {
       const { kind, code, detail, members } = message.refusal;
       return reject(new RefusedError(kind, code, detail, members));
+    }
+    if ('storageFault' in message) {
+      const { code, message: text } = message.storageFault;
+      return reject(storageUnavailable(Object.assign(new Error(text), { code })));
     }
     try {
       onProgress?.(message.rowCount);

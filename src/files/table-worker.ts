@@ -5,6 +5,7 @@ import { RefusedError } from '../errors/errors.ts';
 import { appendSync, bytesOnDisk } from './file-bytes.ts';
 import { type ParseRequest, parseTable } from './parse-table.ts';
 import type { TableIndex } from './table-builder.ts';
+import { isStorageFault } from './temporary-file.ts';
 
 export interface WorkerInput {
   readonly request: ParseRequest;
@@ -17,6 +18,7 @@ export interface WorkerInput {
 export type WorkerMessage =
   | { readonly rowCount: number }
   | { readonly refusal: Pick<RefusedError, 'kind' | 'code' | 'detail' | 'members'> }
+  | { readonly storageFault: { readonly code: string | undefined; readonly message: string } }
   /** Group n of the rows lies between the offsets n and n + 1. */
   | { readonly index: TableIndex; readonly offsets: readonly number[] };
 
@@ -47,7 +49,9 @@ try {
     offsets,
   });
 } catch (error) {
-  if (!(error instanceof RefusedError)) throw error;
-  const { kind, code, detail, members } = error;
-  send({ refusal: { kind, code, detail, members } });
+  if (error instanceof RefusedError) {
+    const { kind, code, detail, members } = error;
+    send({ refusal: { kind, code, detail, members } });
+  } else if (isStorageFault(error)) send({ storageFault: { code: error.code, message: error.message } });
+  else throw error;
 }

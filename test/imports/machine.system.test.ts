@@ -1,11 +1,13 @@
 /** The import machine, through the operators' API, mostly with the kind `stations`. */
 
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import { importActor } from '../../actors/import.ts';
 import { KINDS } from '../../src/actions/imports/kinds.ts';
 import { withRegisterColumns } from '../../src/actions/register/register-columns.ts';
 import { IMPORT_KINDS } from '../../src/domain/imports/import.ts';
-import { checkTaskOf } from '../../src/domain/imports/import-state.ts';
+import { checkTaskOf, runTaskOf } from '../../src/domain/imports/import-state.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import type { StageHandler } from '../../src/engine/stage-handler.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
@@ -293,6 +295,47 @@ describe('imports: the machine', () => {
     expect((await imports.show(id)).state).to.equal('CHECKING');
     await takeTurnWith(importActor('import').workLong!);
     expect((await imports.show(id)).rows.CREATED).to.equal(2);
+  });
+
+  describe('a temporary folder that cannot be written', () => {
+    async function withoutFolder<T>(work: () => Promise<T>): Promise<T> {
+      const before = tmpdir();
+      process.env.TMPDIR = join(before, 'nowhere', 'to-be-found');
+      return work().finally(() => {
+        process.env.TMPDIR = before;
+      });
+    }
+    async function expectToWait(taskCode: string) {
+      await withoutFolder(() => imports.turn(1));
+      const task = await getTask(testStore.store, { taskCode });
+      expect(task).to.include({
+        status: TaskStatus.PENDING,
+        retryCount: 0,
+        errorCode: 'STORAGE_UNAVAILABLE',
+      });
+      expect(task.errorMessage).to.match(/temporary folder.*ENOENT/);
+      expect(task.errorValues, 'for the text in Chinese').to.include({ key: 'STORAGE_UNAVAILABLE' });
+    }
+
+    it('ENG-13 a check and a push wait without a counted attempt, and go on afterwards', async () => {
+      const { partnerOrgId } = await makePartner(testStore.store);
+      await makeMapping(testStore.store, partnerOrgId, { partner_station_no: 'S-1' });
+      const file = '合作方站号,账期,租金\nS-1,2026-01,12.50';
+      const uploaded = await imports.upload(`kind=bills&partner=${partnerOrgId}`, file);
+      const { id } = uploaded.body;
+      await expectToWait(checkTaskOf(id, 1).taskCode);
+      expect((await imports.drain(uploaded)).state).to.equal('CHECKED');
+      const started = await plane.ask('POST', `/imports/${id}/start`, {});
+      await expectToWait(runTaskOf(id, 'bills').taskCode);
+      expect(await imports.drain(started)).to.include({ state: 'DONE', amount: '12.50' });
+    });
+
+    it('RUN-5 recognising a file is answered with 503', async () => {
+      const recognise = () => plane.ask('POST', '/import-recognitions', undefined, { body: '站号\nFULL-1' });
+      const { status, body } = await withoutFolder(recognise);
+      expect([status, body.code]).to.deep.equal([503, 'STORAGE_UNAVAILABLE']);
+      expect((await recognise()).status).to.equal(200);
+    });
   });
 
   describe('large files', () => {

@@ -1,11 +1,10 @@
 /** The temporary file of a request body. A full disk is simulated with the system's limit on the size of files. */
-import { execFile } from 'node:child_process';
 import { type FileHandle, open } from 'node:fs/promises';
 import { mock } from 'node:test';
-import { promisify } from 'node:util';
 import { expect } from 'chai';
 import { SpoolFile } from '../../src/actions/pushes/accept/spool-file.ts';
 import { isSpoolWritable } from '../../src/partner-api/push/check-spool.ts';
+import { runOnFullDisk } from '../support/faults/small-files.ts';
 
 /** Runs in a child process: appends up to 1 MB in the system's temporary folder, and prints the first error. */
 const PROGRAM = `
@@ -23,11 +22,7 @@ describe('the temporary file of a body', () => {
   afterEach(() => mock.reset());
 
   it('RUN-5 if it cannot be written, the response is 503 with Retry-After, and the cause is logged', async () => {
-    // `ulimit` allows files of 64 blocks. With the signal XFSZ ignored, a write beyond that fails with EFBIG instead of
-    // killing the process. `$0` is Node.js, and `$1` the program.
-    const limited = 'trap "" XFSZ; ulimit -f 64; exec "$0" --input-type=module --eval "$1"';
-    const { stdout } = await promisify(execFile)('/bin/sh', ['-c', limited, process.execPath, PROGRAM]);
-    expect(JSON.parse(stdout)).to.deep.equal([
+    expect(JSON.parse(await runOnFullDisk('--input-type=module', '--eval', PROGRAM))).to.deep.equal([
       'unavailable',
       'STORAGE_UNAVAILABLE',
       { 'Retry-After': '5' },

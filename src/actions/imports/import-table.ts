@@ -6,10 +6,10 @@ import type { ImportChoices } from '../../domain/imports/import.ts';
 import { CHECK_VERSION } from '../../domain/imports/import.ts';
 import type { BasisChanges, PaymentBasis } from '../../domain/ledger/payment-terms.ts';
 import { readCell } from '../../files/cell-values.ts';
-import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readOnce } from '../../files/read-once.ts';
 import { readTable } from '../../files/read-table.ts';
 import type { FileTable, ReadOptions, Table, TableRow } from '../../files/table.ts';
+import { appendToTemporaryFile, openTemporaryFile } from '../../files/temporary-file.ts';
 import type { Db } from '../../store/db.ts';
 import { findPiece } from '../../store/imports/import-files.ts';
 import type { NewImportRow } from '../../store/imports/import-rows.ts';
@@ -78,7 +78,7 @@ export async function readImportTable(
   meaning: 'anew' | 'as-checked',
 ): Promise<ImportTable> {
   await using file = await openTemporaryFile();
-  for await (const piece of readPieces(db, stored)) await file.appendFile(piece);
+  for await (const piece of readPieces(db, stored)) await appendToTemporaryFile(file, piece);
   const { assignments = {}, remembered = {} } = stored.choices ?? {};
   const { mayBeEmpty = false, ...kind } = KINDS[stored.kind];
   const options = { ...given, answers: stored.choices?.statements.answers, acceptNoRows: mayBeEmpty };

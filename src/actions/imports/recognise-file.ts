@@ -13,9 +13,9 @@ import {
   speaksOfOtherKind,
 } from '../../domain/imports/recognition.ts';
 import { findPossibleReferences } from '../../domain/payments/lists/payment-reference.ts';
-import { openTemporaryFile } from '../../files/file-bytes.ts';
 import { readUpperRows, TABLE_LIMITS, tooManyBytes } from '../../files/read-table.ts';
 import { ownTexts, type SheetRow } from '../../files/sheet.ts';
+import { appendToTemporaryFile, openTemporaryFile } from '../../files/temporary-file.ts';
 import type { UpperRows } from '../../files/upper-rows.ts';
 import type { Db } from '../../store/db.ts';
 import { listAllAssignments, listOwnersOfHeading } from '../../store/imports/import-files.ts';
@@ -158,7 +158,7 @@ async function readFile(
     bytes += chunk.length;
     if (bytes > TABLE_LIMITS.bytesMax) throw tooManyBytes();
     hash.update(chunk);
-    await file.appendFile(chunk);
+    await appendToTemporaryFile(file, chunk);
   }
   const columns = Object.values(KINDS).flatMap((kind) => Object.entries(kind.columns));
   return {

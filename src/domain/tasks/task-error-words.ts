@@ -19,6 +19,10 @@ export const TASK_TEXTS = {
     'It waits for a row or table that another database session has locked, and continues by itself afterwards',
     '正在等待其他数据库会话锁定的行或表，锁释放后将自动继续',
   ],
+  STORAGE_UNAVAILABLE: [
+    'A worker cannot write to its temporary folder. The task continues by itself when this is repaired: {cause}',
+    '工作进程无法写入临时文件夹，恢复后任务将自动继续：{cause}',
+  ],
   NOT_CLAIMED: ['It could not be claimed: {cause}', '任务无法开始：{cause}'],
   'NOT_RECORDED.failure': ['Its failure could not be recorded: {cause}', '失败原因无法记录：{cause}'],
   'NOT_RECORDED.crash': ['Its crash could not be recorded: {cause}', '中断无法记录：{cause}'],

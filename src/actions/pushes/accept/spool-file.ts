@@ -1,7 +1,6 @@
 /** A temporary file for one request. It exists only as long as its handle. */
 import type { FileHandle } from 'node:fs/promises';
-import { unavailable } from '../../../errors/errors.ts';
-import { openTemporaryFile } from '../../../files/file-bytes.ts';
+import { openTemporaryFile, orStorageUnavailable } from '../../../files/temporary-file.ts';
 
 export class SpoolFile implements AsyncDisposable {
   readonly #file: FileHandle;
@@ -15,8 +14,8 @@ export class SpoolFile implements AsyncDisposable {
    * @param directory if undefined, the system's folder for temporary files
    * @throws RefusedError 503 if the disk is full, read-only or gone. All methods do this.
    */
-  static open(directory: string | undefined): Promise<SpoolFile> {
-    return orUnavailable(async () => new SpoolFile(await openTemporaryFile(directory)));
+  static async open(directory: string | undefined): Promise<SpoolFile> {
+    return new SpoolFile(await openTemporaryFile(directory));
   }
 
   get sizeBytes(): number {
@@ -24,7 +23,7 @@ export class SpoolFile implements AsyncDisposable {
   }
 
   async append(bytes: Uint8Array): Promise<void> {
-    await orUnavailable(async () => {
+    await orStorageUnavailable(async () => {
       for (let written = 0; written < bytes.length;) {
         const at = this.#sizeBytes + written;
         written += (await this.#file.write(bytes, written, bytes.length - written, at)).bytesWritten;
@@ -42,7 +41,7 @@ export class SpoolFile implements AsyncDisposable {
 
   /** Lets other code read the file by itself. It must not close it. */
   lend<T>(work: (file: FileHandle) => Promise<T>): Promise<T> {
-    return orUnavailable(() => work(this.#file));
+    return orStorageUnavailable(() => work(this.#file));
   }
 
   /** Reads the file from start to end. Each chunk is valid until the next one is requested. */
@@ -57,7 +56,7 @@ export class SpoolFile implements AsyncDisposable {
 
   async #readInto(buffer: Buffer, offset: number): Promise<void> {
     for (let done = 0; done < buffer.length;) {
-      const { bytesRead } = await orUnavailable(() =>
+      const { bytesRead } = await orStorageUnavailable(() =>
         this.#file.read(buffer, done, buffer.length - done, offset + done),
       );
       if (bytesRead === 0) throw new Error('A spool file is shorter than what was written to it');
@@ -67,23 +66,5 @@ export class SpoolFile implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#file.close();
-  }
-}
-
-/** Errors that a mistake in our own code causes, such as a closed file or an invalid argument. */
-const PROGRAMMING_ERRORS: ReadonlySet<unknown> = new Set(['EBADF', 'EINVAL']);
-
-/** Turns errors of the file system into a 503, because the request did not cause them. */
-async function orUnavailable<T>(work: () => Promise<T>): Promise<T> {
-  try {
-    return await work();
-  } catch (error) {
-    const { code, syscall } = error as NodeJS.ErrnoException;
-    if (syscall === undefined || PROGRAMMING_ERRORS.has(code)) throw error;
-    const what = {
-      en: 'The server cannot store the request body at the moment.',
-      zh: '服务器暂时无法保存请求内容。',
-    };
-    throw unavailable('STORAGE_UNAVAILABLE', what, error);
   }
 }
