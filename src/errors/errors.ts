@@ -127,6 +127,16 @@ export function isStorageUnavailable(thrown: unknown): thrown is RefusedError {
   return thrown instanceof RefusedError && thrown.code === STORAGE_UNAVAILABLE;
 }
 
+/** The database's limit for one transaction refuses the work. It has no `cause`, which would read as an outage (RUN-61). */
+export class TransactionTooLargeError extends RefusedError {
+  constructor() {
+    super('too-large', 'TRANSACTION_TOO_LARGE', {
+      en: 'This is more than the database can write in one transaction. Split the file or the selection, or ask an admin to raise the database’s limit.',
+      zh: '数据量超过了数据库单个事务的上限。请拆分文件或所选内容，或请系统管理员提高数据库的上限。',
+    });
+  }
+}
+
 /** Whether the request must be changed. A refusal that names a time to wait is not final. */
 export function isFinalRefusal(thrown: unknown): thrown is RefusedError {
   return thrown instanceof RefusedError && !('Retry-After' in thrown.headers);
@@ -170,6 +180,7 @@ export function assert(condition: unknown, message: string): asserts condition {
  */
 export function toFailure(thrown: unknown): Failure {
   if (thrown instanceof Failure) return thrown;
+  if (thrown instanceof TransactionTooLargeError) return new TaskFailure('TRANSACTION_TOO_LARGE', {});
   if (isStorageUnavailable(thrown))
     return new TaskFailure(STORAGE_UNAVAILABLE, causeOf(thrown.cause), {
       affects: 'platform',

@@ -42,7 +42,8 @@ const TEMPORARY_ERRNOS: ReadonlySet<number> = new Set([
   1004, 1014, 1015, 1016, 1021, 1023, 1024, 1026, 1028, 1030, 1114, 1180, 1598, 1878, 3019, 3675,
   // Memory, threads and locks: 1206 means that the lock table is full.
   1037, 1038, 1041, 1135, 1206, 1637, 3015, 3170,
-  // Group replication: a group without a majority, or one that changes its primary.
+  // Group replication: a group without a majority, or one that changes its primary. `Store` has sorted out
+  // the transactions that got 3100 for their size.
   3100, 3781, 3782,
   // Answers of a proxy that cannot reach its server, or has lost it; 9001 is ProxySQL's own.
   2002, 2003, 2005, 2006, 2013, 9001,

@@ -45,7 +45,7 @@ export interface DeferredKind<Row> {
   write(db: Db, rows: readonly Row[]): Promise<void>;
 }
 
-interface RunResult {
+export interface RunResult {
   readonly affectedRows: number;
   readonly insertId?: number | null;
 }

@@ -19,6 +19,7 @@ import {
   TransactionPropagation,
 } from '@mikro-orm/mysql';
 import type { StageName } from '../domain/tasks/stage.ts';
+import { TransactionTooLargeError } from '../errors/errors.ts';
 import { traceTransaction } from '../telemetry/tracing/spans.ts';
 import { type Db, SqlRunner } from './db.ts';
 import { type IdWatch, OldCountersError, UniqueIds } from './installation/unique-ids.ts';
@@ -34,6 +35,7 @@ import {
   type StageCombining,
   Transaction,
 } from './transaction.ts';
+import { isTransactionTooLarge } from './transaction-too-large.ts';
 
 const CONFLICT_RETRIES_MAX = 5;
 const CONFLICT_PAUSE_MS = 40;
@@ -86,6 +88,7 @@ export class Store extends SqlRunner implements Db {
    *
    * @param name says what the transaction does, for example `take slot`. Traces show it, and tests stop a process
    * there.
+   * @throws TransactionTooLargeError
    */
   async transaction<T>(name: string, work: (tx: Transaction) => Promise<T>): Promise<T> {
     return this.#run(name, work, () => this.#ids.watch());
@@ -127,6 +130,8 @@ export class Store extends SqlRunner implements Db {
         return result;
       } catch (thrown) {
         const error = outermost.abortedBy ?? thrown;
+        if (await isTransactionTooLarge(this, error, outermost.changedRows ?? 0))
+          throw new TransactionTooLargeError();
         if (attempt >= CONFLICT_RETRIES_MAX) throw error;
         // The database was restored or restarted, so the new ids may have been used before.
         if (error instanceof OldCountersError) {

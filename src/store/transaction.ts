@@ -16,7 +16,7 @@ import type { StageName } from '../domain/tasks/stage.ts';
 import { assert, RowCountError } from '../errors/errors.ts';
 import type { ClusterEvent } from '../telemetry/log/cluster-events.ts';
 import { traceStatement } from '../telemetry/tracing/spans.ts';
-import { type Db, type DeferredKind, SqlRunner } from './db.ts';
+import { type Db, type DeferredKind, type RunResult, SqlRunner } from './db.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import type { IdWatch } from './installation/unique-ids.ts';
 import { KnownMarks } from './known-marks.ts';
@@ -65,6 +65,8 @@ export interface Outermost {
   readonly secretKeys?: readonly SecretKey[];
   readonly sharedSlots?: SharedSlots;
   readonly failover?: Failover;
+  /** How many rows the statements have changed so far, also in savepoints that were rolled back. */
+  changedRows?: number;
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
   /** Set while the transaction may have to wait between its statements. */
@@ -221,6 +223,8 @@ export class Transaction extends SqlRunner implements Db {
       if (table === undefined || ids === null) return send();
       return ids.insert(this, table, statement.text.includes('ON DUPLICATE KEY'), send);
     });
+    if (answer === 'run')
+      this.#outermost.changedRows = (this.#outermost.changedRows ?? 0) + (result as RunResult).affectedRows;
     await this.#outermost.pause?.();
     return result;
   }

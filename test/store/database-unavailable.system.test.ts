@@ -119,6 +119,21 @@ describe('store: errors that mean an outage of the database', () => {
     });
   }
 
+  it('RUN-61 a transaction that does not fit into the cache of the binary log is too large, and leaves nothing', async () => {
+    await whileSet(store, 'max_binlog_cache_size', '65536', async () => {
+      // Only new sessions have the limit.
+      const other = await testStore.openAnother();
+      const error = await thrownBy(() =>
+        other.transaction('test', async (tx) => {
+          for (let id = 100; id < 200; id++)
+            await tx.change(sql`INSERT INTO thing VALUES (${id}, REPEAT('x', 2000))`);
+        }),
+      );
+      expect(error).to.include({ kind: 'too-large', code: 'TRANSACTION_TOO_LARGE' });
+    });
+    expect(await store.many(sql`SELECT id FROM thing WHERE id = 100`)).to.deep.equal([]);
+  });
+
   it('RUN-5 ENG-13 a server with too many connections, and a user with too many', async () => {
     const [another, refused] = [await testStore.openAnother(), await testStore.openAnother()];
     await whileFullOfConnections(store, another, async () => {

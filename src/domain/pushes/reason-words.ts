@@ -99,6 +99,10 @@ const FAILURE_WORDS: Words = {
   REVIEW_REJECTED: { en: 'order rejected by the approver', zh: '审核未通过' },
   SNAPSHOT_CAPACITY: { en: 'too many months for one task', zh: '一个任务中的账期过多' },
   STORAGE_UNAVAILABLE: { en: 'the server cannot write temporary files', zh: '服务器无法写入临时文件' },
+  TRANSACTION_TOO_LARGE: {
+    en: 'too much data for one database transaction',
+    zh: '数据量超过数据库单个事务的上限',
+  },
   SUBMIT_CANCEL: { en: 'submission cancelled', zh: '提交已撤销' },
   SUBMIT_CONTEXT_MISSING: {
     en: 'a record needed to submit the payment order no longer exists',

@@ -23,6 +23,10 @@ export const TASK_TEXTS = {
     'A worker cannot write to its temporary folder. The task continues by itself when this is repaired: {cause}',
     '工作进程无法写入临时文件夹，恢复后任务将自动继续：{cause}',
   ],
+  TRANSACTION_TOO_LARGE: [
+    'The work is more than the database can write in one transaction. Raise group_replication_transaction_size_limit or max_binlog_cache_size, and retry the task',
+    '此任务的数据量超过了数据库单个事务的上限。请提高 group_replication_transaction_size_limit 或 max_binlog_cache_size 后重试',
+  ],
   NOT_CLAIMED: ['It could not be claimed: {cause}', '任务无法开始：{cause}'],
   'NOT_RECORDED.failure': ['Its failure could not be recorded: {cause}', '失败原因无法记录：{cause}'],
   'NOT_RECORDED.crash': ['Its crash could not be recorded: {cause}', '中断无法记录：{cause}'],

@@ -28,6 +28,7 @@ import {
   type PaymentLockCheck,
   withErrorReporting,
 } from '../../actions/pushes/accept/payment-lock-check.ts';
+import { tooLargeToStore } from '../../actions/pushes/accept/push-limits.ts';
 import { judgedReceipts, storedReceipts } from '../../actions/pushes/accept/receipts.ts';
 import type { RowOrder } from '../../actions/pushes/accept/row-order.ts';
 import type { SpoolFile } from '../../actions/pushes/accept/spool-file.ts';
@@ -36,7 +37,7 @@ import { monthTimeMs } from '../../domain/clocks.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { monthRulesOf, type RowRules } from '../../domain/pushes/check-row.ts';
 import { shownIdentity } from '../../domain/pushes/request-identity.ts';
-import { isFinalRefusal } from '../../errors/errors.ts';
+import { isFinalRefusal, TransactionTooLargeError } from '../../errors/errors.ts';
 import { languageOf } from '../../http/language.ts';
 import { toProblem } from '../../http/problem.ts';
 import { traceIdOf } from '../../http/trace.ts';
@@ -283,6 +284,8 @@ function accept(ingest: Ingest, requestIdentity: RequestedIdentity, judged: Judg
       identityDays: ingest.limits.identityDays,
       ...judged,
       ...summaryOf(judged.push, judged.rowResults),
+    }).catch((error) => {
+      throw error instanceof TransactionTooLargeError ? tooLargeToStore() : error;
     }),
   );
 }

@@ -65,7 +65,7 @@ export const pushRoute: PartnerRoute = {
     400: 'Idempotency-Key is missing or invalid, the body cannot be read, or a query parameter is invalid.',
     408: 'The body did not arrive in time.',
     409: 'A push with the same Idempotency-Key is still being accepted.',
-    413: 'The push exceeds a limit. `limit` names it.',
+    413: 'The push exceeds a limit. `limit` names it, unless it is the limit of our database.',
     415: 'The media type, character set or compression is not supported.',
     422: 'The control totals or a totals row do not match, the Idempotency-Key was used for different content, or no bill was accepted.',
     429: 'Too many pushes per minute or at the same time, or too many invalid keys from this address.',

@@ -5,6 +5,11 @@ import type { Text } from '../../../domain/text.ts';
 import { RefusedError } from '../../../errors/errors.ts';
 import type { RowLimits } from './limits.ts';
 
+const SPLIT_IT: Text = {
+  en: 'Split it into several pushes, each with its own Idempotency-Key.',
+  zh: '请拆分为多次报送，并分别使用不同的 Idempotency-Key。',
+};
+
 export class PushLimits {
   readonly #limits: RowLimits;
   readonly #stationNos = new Set<string>();
@@ -41,13 +46,21 @@ export function tooManyBills(rowsMax: number): RefusedError {
   return tooMany('rowsMax', rowsMax, { en: 'bills', zh: '笔账单' });
 }
 
+/** The limit is the database's, in bytes of its own log, so the refusal can name no number of bills (RUN-61). */
+export function tooLargeToStore(): RefusedError {
+  return new RefusedError('too-large', 'PUSH_TOO_LARGE', {
+    en: `The push is more than our database can store at once. ${SPLIT_IT.en}`,
+    zh: `本次报送超过了我方数据库单次可保存的上限。${SPLIT_IT.zh}`,
+  });
+}
+
 function tooMany(name: string, value: number, noun: Text): RefusedError {
   return new RefusedError(
     'too-large',
     'PUSH_TOO_LARGE',
     {
-      en: `A push may have at most ${value} ${noun.en} (${name}). Split it into several pushes, each with its own Idempotency-Key.`,
-      zh: `单次报送最多 ${value} ${noun.zh}（${name}）。请拆分为多次报送，并分别使用不同的 Idempotency-Key。`,
+      en: `A push may have at most ${value} ${noun.en} (${name}). ${SPLIT_IT.en}`,
+      zh: `单次报送最多 ${value} ${noun.zh}（${name}）。${SPLIT_IT.zh}`,
     },
     { limit: { name, value } },
   );
