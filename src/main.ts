@@ -18,6 +18,7 @@ import { startSchedulerRole } from './process/scheduler.ts';
 import { announceWorker, startWorkers } from './process/workers.ts';
 import { noticeRestoreAtStart } from './store/installation/payment-holds.ts';
 import { keepNotingRelease } from './store/installation/releases.ts';
+import { monotonicMs } from './telemetry/clock.ts';
 import { createLog } from './telemetry/log/log.ts';
 
 export interface Running {
@@ -39,8 +40,9 @@ export interface Running {
    * Stops the process, as SIGTERM does. At once it is not ready any more and takes no new tasks; running transactions
    * end, and the remaining tasks are returned. An API process keeps serving for the drain time and then finishes the
    * requests that have begun. At the end everything is closed.
+   * @param cause for the log: a signal's name, or the code of a failure
    */
-  stop(): Promise<void>;
+  stop(cause?: string): Promise<void>;
 }
 
 /** @throws Failure that says what to do, such as `DATABASE_NOT_READY` or `SECRET_KEY_MISSING` */
@@ -92,7 +94,9 @@ async function start(
   log.info({ roles, ...(actors === null ? {} : { stages }), metricsAddress, address: server.url }, 'started');
   const servers = { db: parts.monitoringStore, redis: parts.redis, redisPrefix: config.redisPrefix };
   watchOutages(logging, servers, stopping.signal);
-  const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));
+  const stop = once((cause?: string) =>
+    logStop(log, cause, () => stopInOrder(config, roles, { stopping, work, server, rest: cleanups })),
+  );
   const onError = (error: unknown) => log.warn({ err: error, where: 'note release' }, 'recoverable error');
   const shutOut = new Promise<Failure>((resolve) =>
     keepNotingRelease(parts.store, stopping.signal, onError).then((failure) => failure && resolve(failure)),
@@ -100,11 +104,21 @@ async function start(
   return { address: server.url, metricsAddress, ...links, shutOut, stop };
 }
 
+/** Without these lines, a planned stop would look like a kill (RUN-57). */
+async function logStop(log: Logger, cause: string | undefined, stop: () => Promise<string[]>): Promise<void> {
+  const startedMs = monotonicMs();
+  log.info({ cause }, 'stopping');
+  const unfinished = await stop();
+  const seconds = Math.round((monotonicMs() - startedMs) / 100) / 10;
+  if (unfinished.length === 0) log.info({ seconds }, 'stopped');
+  else log.warn({ seconds, unfinished }, 'stopped');
+}
+
 /** Calls `work` only once. Later calls get the same result. */
-function once<T>(work: () => Promise<T>): () => Promise<T> {
+function once<Args extends unknown[], T>(work: (...args: Args) => Promise<T>): (...args: Args) => Promise<T> {
   let answer: Promise<T> | undefined;
-  return () => {
-    answer ??= work();
+  return (...args) => {
+    answer ??= work(...args);
     return answer;
   };
 }

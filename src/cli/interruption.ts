@@ -52,13 +52,17 @@ function onInterruption(notify: (signal: NodeJS.Signals) => void): () => void {
   };
 }
 
-/** Waits for the first of `ends`, or until the database no longer allows this release. The exit code is then 1. */
+/**
+ * Waits for the first of `ends`, or until the database no longer allows this release. The exit code is then 1.
+ * @returns the signal's name or the failure's code, if one of them is the cause
+ */
 export async function untilEnd(
   { shutOut }: Pick<Running, 'shutOut'>,
   ...ends: Promise<unknown>[]
-): Promise<void> {
+): Promise<string | undefined> {
   const end = await Promise.race([shutOut, ...ends]);
-  if (!(end instanceof Failure)) return;
+  if (!(end instanceof Failure)) return typeof end === 'string' ? end : undefined;
   printError(`rooftally: ${say(end.text)}`);
   process.exitCode = 1;
+  return end.code;
 }

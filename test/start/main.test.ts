@@ -103,7 +103,7 @@ describe('the steps of a stop', () => {
   });
 
   /** Runs the stop on a simulated clock, in steps of 50 ms. */
-  async function eventsOf(stop: () => Promise<void>): Promise<string[]> {
+  async function eventsOf(stop: () => Promise<unknown>): Promise<string[]> {
     elapsedMs = 0;
     mock.timers.enable({ apis: ['setTimeout'] });
     await withStoppedClock(async (setMs) => {
@@ -134,6 +134,14 @@ describe('the steps of a stop', () => {
       'end at 600',
     ]);
     expect(parts).to.deep.equal([]);
+  });
+
+  it('RUN-57 a stop names the parts that have not ended in time', async () => {
+    let unfinished: string[] = [];
+    await eventsOf(async () => {
+      unfinished = await stopAll([part('a'), part('b', hangs)], 500);
+    });
+    expect(unfinished).to.deep.equal(['b']);
   });
 
   for (const [roles, serverEvents] of [

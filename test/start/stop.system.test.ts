@@ -15,7 +15,7 @@ import { Pushes } from '../support/database/tables.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
 import { push, startTestSystem, type TestSystem } from '../support/system/rooftally.ts';
-import { spawnServe } from '../support/system/worker-process.ts';
+import { spawnServe, untilStarted } from '../support/system/worker-process.ts';
 
 const MONTH = '2026-01';
 /** Longer than the time limit of a test, so a test that waits for its end fails. */
@@ -58,6 +58,28 @@ describe('stopping an API process', () => {
       // A signal within three seconds of the first is ignored, so it is repeated. 143 is the exit code for SIGTERM.
       const repeatedSignals = setInterval(() => child.kill('SIGTERM'), 100);
       expect(await exited.finally(() => clearInterval(repeatedSignals))).to.equal(143);
+    } finally {
+      child.kill('SIGKILL');
+    }
+  });
+
+  it('RUN-57 the log has the start and the end of a stop, with its signal', async () => {
+    const { child } = spawnServe(system, 'logging', { role: 'api' });
+    try {
+      await untilStarted(child, 'logging');
+      let output = '';
+      child.stdout!.on('data', (chunk) => {
+        output += chunk;
+      });
+      child.kill('SIGTERM');
+      await once(child, 'close');
+      const [first, last] = output
+        .trim()
+        .split('\n')
+        .slice(-2)
+        .map((line) => JSON.parse(line));
+      expect(first).to.include({ msg: 'stopping', cause: 'SIGTERM', worker: 'logging' });
+      expect(last).to.include({ msg: 'stopped', level: 30 }).and.to.have.property('seconds');
     } finally {
       child.kill('SIGKILL');
     }

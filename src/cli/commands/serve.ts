@@ -61,8 +61,7 @@ async function serve(options: ServeOptions): Promise<void> {
   const running = await startRooftally({ config, roles, stages, findGeneratedKey: findKeyOfGivenFile });
   // The link is needed at every log level. Standard output stays JSON.
   for (const line of firstAccountLines(config, running)) printError(line);
-  await untilEnd(running, interrupted);
-  await running.stop();
+  await running.stop(await untilEnd(running, interrupted));
   // Work that did not end within ROOFTALLY_SHUTDOWN_TIMEOUT_MS must not keep the process alive.
   process.exit();
 }
