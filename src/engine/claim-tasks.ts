@@ -28,6 +28,7 @@ import { extendSlotIfHeld, type SlotRight } from '../store/tasks/slots.ts';
 import { listStopRequests } from '../store/tasks/stage-control.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
+import type { RescuePass } from './rescue-gate.ts';
 import type { ClaimedTask } from './stage-handler.ts';
 
 /** A task whose process died this often fails and waits for a person (ENG-11). */
@@ -66,14 +67,16 @@ const UNCLAIMABLE_MAX = 10;
 /**
  * Claims tasks, writes their ids to the slot row, and extends the slot's lease. The caller's transaction has locked the
  * slot row. These are its last writes.
+ * @param pass of the turn that will run the tasks
  */
 export async function claimTasks(
   engine: Engine,
   tx: Transaction,
   right: SlotRight,
   limit: number,
+  pass?: RescuePass,
 ): Promise<Claim> {
-  const claim = await markDueTasks(engine, tx, right, limit);
+  const claim = await markDueTasks(engine, tx, right, limit, pass);
   await extendSlotIfHeld(
     tx,
     right,
@@ -89,6 +92,7 @@ export async function markDueTasks(
   tx: Transaction,
   right: SlotRight,
   limit: number,
+  pass?: RescuePass,
 ): Promise<Claim> {
   const unclaimableIds: string[] = [];
   let due: Due;
@@ -97,7 +101,7 @@ export async function markDueTasks(
   // `markAllRunning` adds each refused task to `unclaimableIds`. If all candidates were refused, the loop tries the
   // tasks behind them.
   do {
-    due = await lockAllowed(engine, tx, right, { ...right, limit, except: unclaimableIds });
+    due = await lockAllowed(engine, tx, right, { ...right, limit, except: unclaimableIds }, pass);
     if (due.hindrance !== undefined) return { ...NO_CLAIM_MADE, hindrance: due.hindrance };
     candidates = chooseBatch(due.tasks);
     claimed = await markAllRunning(engine, tx, right, candidates, unclaimableIds);
@@ -153,20 +157,22 @@ async function lockAllowed(
   tx: Transaction,
   right: SlotRight,
   where: DueChoice,
+  pass?: RescuePass,
 ): Promise<Due> {
   const due = await lockDue(tx, where);
   const [first] = due.tasks;
   if (first === undefined) return due;
   const isLarge = !where.withoutLarge && isLargeTask(first.taskData);
   if (isLarge && isKeptForSmallTasks(right.slotNo, await countSlots(tx, right))) {
-    const small = await lockAllowed(engine, tx, right, { ...where, withoutLarge: true });
+    const small = await lockAllowed(engine, tx, right, { ...where, withoutLarge: true }, pass);
     return { ...small, leavesLargeTasks: true };
   }
   if (first.crashCount === 0) return due;
   if (mustRunAlone(first))
     return engine.turns.hasSharedTurns ? { ...due, hindrance: 'NEEDS_EXCLUSIVE_TURN' } : due;
-  const admission = engine.turns.rescues.admit(right);
-  if (admission === 'pass-over') return lockAllowed(engine, tx, right, { ...where, withoutRescued: true });
+  const admission = pass?.admit();
+  if (admission === 'pass-over')
+    return lockAllowed(engine, tx, right, { ...where, withoutRescued: true }, pass);
   return admission === 'wait' ? { ...due, hindrance: 'WAITS_FOR_OTHER_RESCUE' } : due;
 }
 

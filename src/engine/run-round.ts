@@ -25,6 +25,7 @@ import { goOnAtNextStages, lockNextSlots } from './go-on.ts';
 import { type ConsecutiveFaults, endsTurn } from './infrastructure-fault.ts';
 import { withoutRepeatingLockWaits } from './lock-wait.ts';
 import { runLongWork } from './long-work.ts';
+import type { RescuePass } from './rescue-gate.ts';
 import { beginSmallBatch, givingWay } from './right-of-way.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { honourStopRequests, stopIfAsked } from './stop-requests.ts';
@@ -42,6 +43,7 @@ export interface Turn {
   readonly faults: ConsecutiveFaults;
   /** How many rounds were halved because they met a lock (ENG-27). */
   lockHalvings: number;
+  readonly rescuePass: RescuePass;
 }
 
 /** Tells whether the turn may go on. It is asked before each new batch and step. */
@@ -312,13 +314,13 @@ function withoutContinuing(results: TaskResults): TaskResults {
 
 /** Claims the next batch, or else writes the ids of the unfinished tasks to the slot row. Both extend the lease. */
 async function claimOrKeepTasks(
-  { engine, right }: Turn,
+  { engine, right, rescuePass }: Turn,
   tx: Transaction,
   unfinished: readonly ClaimedTask[],
   isOver: boolean,
 ): Promise<Claim> {
   if (unfinished.length === 0 && !isOver)
-    return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax);
+    return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax, rescuePass);
   const ids = unfinished.map((task) => task.id);
   await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, ids);
   return NO_CLAIM_MADE;

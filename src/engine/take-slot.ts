@@ -21,6 +21,7 @@ import type { Transaction } from '../store/transaction.ts';
 import { type Claim, CRASHES_MAX, markDueTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import { releaseSlotWithRetry } from './release-slot.ts';
+import type { RescuePass } from './rescue-gate.ts';
 import { tellFinalFailure } from './write-results.ts';
 
 export interface TakenSlot {
@@ -29,14 +30,12 @@ export interface TakenSlot {
 }
 
 /** @returns the slot and a first batch; null if the slot is held, does not exist, or was surplus and is now removed */
-export async function takeSlot(engine: Engine, slot: SlotKey): Promise<TakenSlot | null> {
+export async function takeSlot(engine: Engine, slot: SlotKey, pass?: RescuePass): Promise<TakenSlot | null> {
   const attempt: Attempt = { right: null };
-  const taken = await tryTake(engine, slot, attempt).catch(async (error) => {
+  const taken = await tryTake(engine, slot, attempt, pass).catch(async (error) => {
     // The transaction may be committed although its answer was lost. Then this process holds the slot, but does not
     // work in it.
-    if (attempt.right === null) throw error;
-    await releaseSlotWithRetry(engine, attempt.right);
-    engine.turns.rescues.leave(attempt.right);
+    if (attempt.right !== null) await releaseSlotWithRetry(engine, attempt.right);
     throw error;
   });
   if (taken === null) engine.observer.claimLost(slot.stage);
@@ -49,10 +48,14 @@ interface Attempt {
   right: SlotRight | null;
 }
 
-function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<TakenSlot | null> {
+function tryTake(
+  engine: Engine,
+  slot: SlotKey,
+  attempt: Attempt,
+  pass?: RescuePass,
+): Promise<TakenSlot | null> {
   return engine.store.transaction('take slot', async (tx) => {
     // The transaction may run again after a deadlock, so the value of an earlier run is cleared.
-    if (attempt.right !== null) engine.turns.rescues.leave(attempt.right);
     attempt.right = null;
 
     // 1. Lock the slot if it is free or its lease has expired. In the second case, take back the last holder's tasks.
@@ -69,7 +72,7 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
     // 2. Claim the first batch, and become the holder with a higher fence. `right` is the proof that later writes show.
     const right: SlotRight = { ...slot, holder: engine.worker, fence: String(BigInt(found.fence) + 1n) };
     attempt.right = right;
-    const claim = await markDueTasks(engine, tx, right, routeOf(slot.stage).claimSizeMax);
+    const claim = await markDueTasks(engine, tx, right, routeOf(slot.stage).claimSizeMax, pass);
     const taskIds = claim.tasks.map(({ id }) => id);
     await takeLockedSlot(tx, right, engine.limits.slotLeaseMs, taskIds, engine.presence);
     return { right, claim };

@@ -68,7 +68,8 @@ async function workInSlot(
 ): Promise<SlotOutcome> {
   if (engine.stopping.aborted) return 'NOT_TAKEN';
   using _beats = engine.presence?.beat();
-  const taken = await takeSlot(engine, slot);
+  using rescuePass = engine.turns.rescues.openPass(slot.partnerOrgId);
+  const taken = await takeSlot(engine, slot, rescuePass);
   if (taken === null) return 'NOT_TAKEN';
   const turn: Turn = {
     engine,
@@ -78,6 +79,7 @@ async function workInSlot(
     // Database errors in a row. Too many end the turn early (`infrastructure-fault.ts`).
     faults: { outages: 0, unknownErrors: 0 },
     lockHalvings: 0,
+    rescuePass,
   };
   let outcome: SlotOutcome | undefined;
   try {
@@ -94,8 +96,6 @@ async function workInSlot(
     engine.observer.fenced(stage);
     engine.observer.tell({ event: 'worker fenced', stage, partnerOrgId, slotNo });
     return 'FENCED';
-  } finally {
-    engine.turns.rescues.leave(taken.right);
   }
 }
 
@@ -114,7 +114,7 @@ async function workWhileHeld(turn: Turn, first: Claim): Promise<SlotOutcome> {
   // 2. Run batches. Each one claims the next; it claims none if nothing is due or the time slice is over.
   while (claim.tasks.length > 0 && !engine.stopping.aborted) {
     claim = await runBatch(turn, claim.tasks);
-    if (claim.tasks.every((task) => task.crashCount === 0)) engine.turns.rescues.leave(right);
+    if (claim.tasks.every((task) => task.crashCount === 0)) turn.rescuePass.leave();
   }
 
   if (claim.hindrance !== undefined) return claim.hindrance;
@@ -140,7 +140,7 @@ async function prepareAndClaim(turn: Turn, first: Claim): Promise<Claim> {
   if (first.tasks.length > 0) return first;
   const claim = await engine.store.transaction('claim tasks', async (tx) => {
     await lockSlotOrThrow(tx, right);
-    return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax);
+    return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax, turn.rescuePass);
   });
   // Ask for help, unless the first claim has led to that already.
   if (claim.moreMayBeDue && !first.moreMayBeDue) void wakeNextSlot(turn);

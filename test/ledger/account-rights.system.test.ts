@@ -9,6 +9,7 @@
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/ledger/account-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { RescueGate } from '../../src/engine/rescue-gate.ts';
 import { type Round, runRound, type Turn } from '../../src/engine/run-round.ts';
 import { cancelTask, stopTask } from '../../src/engine/steer-task.ts';
 import { Failure, FencedOutError } from '../../src/errors/errors.ts';
@@ -73,6 +74,7 @@ describe('actors: claiming account tasks', () => {
       limits: { isOver: () => true },
       faults: { outages: 0, unknownErrors: 0 },
       lockHalvings: 0,
+      rescuePass: new RescueGate().openPass(right.partnerOrgId),
     };
   };
   /** A round that does the work. With `failed`, it records the failure of the round before it instead. */

@@ -35,6 +35,7 @@ import {
   makeTask,
   makeTasks,
   openToyStore,
+  randomName,
   readSlot,
   readTask,
   STAGE,
@@ -129,7 +130,10 @@ describe('tasks: recovery after a crash', () => {
   });
 
   describe('rescued tasks of several partners', () => {
+    let runningCode: string;
     beforeEach(async () => {
+      // An effect with a key that was deleted before would lock the gap beside it, and so block other effects.
+      runningCode = randomName('running');
       await clearTasks(store);
       for (const partnerOrgId of ['0', '7', '8']) await makeSlots(store, 2, partnerOrgId);
     });
@@ -138,9 +142,9 @@ describe('tasks: recovery after a crash', () => {
       takeTurn(engine, toy, slotOf(slotNo, partnerOrgId), { contended: false });
     /** Begins a turn whose task runs until the returned function is called. */
     async function runRescued(partnerOrgId: string) {
-      await makeTask(store, 'running', { partner_org_id: partnerOrgId, crash_count: 1 });
+      await makeTask(store, runningCode, { partner_org_id: partnerOrgId, crash_count: 1 });
       const [begun, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<undefined>()];
-      next.toy.script('running', () => {
+      next.toy.script(runningCode, () => {
         begun.resolve();
         return mayEnd.promise;
       });
@@ -174,7 +178,7 @@ describe('tasks: recovery after a crash', () => {
           expect(await waiting).to.equal('MORE');
           await changeTasks(store, { taskCode: 'waiting' }, { activation: Activation.ACTIVE });
           expect(await turnOf(second, 2)).to.equal('IDLE');
-          expect(await effectKeys(store)).to.have.members(['running', 'waiting']);
+          expect(await effectKeys(store)).to.have.members([runningCode, 'waiting']);
         }));
 
     it('ENG-11 the same partner’s rescued tasks, tasks without a crash and other processes do not wait', async () => {
@@ -201,7 +205,7 @@ describe('tasks: recovery after a crash', () => {
         await end();
         expect(done).to.deep.equal(['behind']);
         await turn();
-        expect(await effectKeys(store)).to.have.members(['running', 'behind', 'rescued']);
+        expect(await effectKeys(store)).to.have.members([runningCode, 'behind', 'rescued']);
       }));
   });
 

@@ -11,6 +11,7 @@ import { sameText } from '../../../src/domain/text.ts';
 import { acceptTasks } from '../../../src/engine/accept-tasks.ts';
 import { claimTasks } from '../../../src/engine/claim-tasks.ts';
 import { releaseSlot } from '../../../src/engine/release-slot.ts';
+import { RescueGate } from '../../../src/engine/rescue-gate.ts';
 import { runBatch } from '../../../src/engine/run-batch.ts';
 import { lockSlotOrThrow } from '../../../src/engine/run-round.ts';
 import { runTasks } from '../../../src/engine/run-tasks.ts';
@@ -180,6 +181,7 @@ async function runHeldTasks(
     limits: { isOver: () => isSliceOver },
     faults: { outages: 0, unknownErrors: 0 },
     lockHalvings: 0,
+    rescuePass: new RescueGate().openPass(right.partnerOrgId),
   };
   return (await runBatch(turn, tasks)).tasks;
 }
