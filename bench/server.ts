@@ -134,7 +134,8 @@ async function openOwnStore(databaseUrl: string, cleanups: AsyncDisposableStack)
 function clusterSettings({ workers, stretch }: NonNullable<Servers['cluster']>): NodeJS.ProcessEnv {
   return {
     ROOFTALLY_ACTOR_CONCURRENCY: '1',
-    ROOFTALLY_IMPORT_SLOTS: String(workers),
+    // The last slot takes only small files (ENG-29).
+    ROOFTALLY_IMPORT_SLOTS: String(workers + 1),
     ROOFTALLY_BULK_SLOTS: String(workers),
     ROOFTALLY_SLICE_MS: String(200 * stretch),
     ROOFTALLY_SLICE_CONTENDED_MS: String(60 * stretch),
