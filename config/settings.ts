@@ -217,7 +217,7 @@ const work = {
   ROOFTALLY_WAKE_SHARE: share()
     .default(1)
     .describe('Share of these wakes that are sent, from 0 to 1. The scan finds the other tasks.'),
-  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe('How often the scheduler looks for due work. While tasks run, it looks twice as often.'),
+  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe('How often the scheduler looks for due work. While tasks run, it looks four times as often.'),
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000).describe(
     'An account whose refresh takes longer than this fails.',
   ),

@@ -29,14 +29,14 @@ const PLAIN_WAKES_FOR_MS = 10_000;
 /** After this time the wakes go on in the background. Otherwise a Redis that hangs would cost the leader its lease. */
 const REDIS_WAIT_MAX_MS = 2_000;
 
-/** While slots are held, it scans twice as often, so that a silent holder is noticed sooner (ENG-28). */
+/** While slots are held, it scans four times as often, so that a silent holder is noticed sooner (ENG-28). */
 export function scanDueWork(everyMs: number): SchedulerJob {
   const memory: ScanMemory = new Map();
   let isAnySlotHeld = false;
   return {
     name: 'scan-due-work',
     get everyMs() {
-      return isAnySlotHeld ? everyMs / 2 : everyMs;
+      return isAnySlotHeld ? everyMs / 4 : everyMs;
     },
     runOnce: async (engine) => {
       ({ isAnySlotHeld } = await scanOnce(engine, memory));
