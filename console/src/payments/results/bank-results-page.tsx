@@ -134,7 +134,8 @@ export function BankResultsPage() {
           { title: words.reported, render: (_, bankResult) => <Reported bankResult={bankResult} /> },
           {
             title: words.amount,
-            total: ({ amount }) => amount,
+            // Other lists have a payment beside its return, its duplicate or its failed attempt, so their sum means nothing.
+            ...(filters.status === 'OPEN' && { total: ({ amount }: PaymentReport) => amount }),
             align: 'right',
             render: (_, { amount, wholeAmount }) => (
               <>

@@ -41,7 +41,11 @@ export function EarlierPaymentsPage() {
         },
         { title: labels.partner, dataIndex: 'partnerName' },
         { title: labels.month, dataIndex: 'billYearMonth' },
-        amountColumn(words.amount, ({ amount }) => amount),
+        {
+          ...amountColumn<EarlierPayment>(words.amount, ({ amount }) => amount),
+          // Reversed payments have a total only in a list of their own.
+          total: ({ amount, status }) => (status === (listFilters.status ?? 'VALID') ? amount : null),
+        },
         {
           title: words.paidTime,
           render: (_, { paidTime }) => (paidTime === null ? '–' : formats.day(paidTime)),
