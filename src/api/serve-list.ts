@@ -57,6 +57,8 @@ export interface ListFile {
   readonly columns: readonly ExportColumn[];
   /** A file shows words instead of codes. These are for columns whose codes differ between lists, such as `status`. */
   readonly words?: ColumnWords;
+  /** For a list whose items would be misread in a file: the item from which the cells are taken. */
+  readonly rowOf?: (item: object, language: Language) => object;
 }
 
 export interface ListDefinition<Spec extends Filters> extends ListFile {
@@ -97,12 +99,14 @@ export function serveList<Spec extends Filters>(db: Db, list: ListDefinition<Spe
         hasAmounts: columns.map(({ isAmount }) => isAmount),
         dateColumns: columns.flatMap(({ isDate }, at) => (dateCells !== false && isDate ? at : [])),
         read: (after) => list.read(given, { cursor: after, limit: EXPORT_PAGE_SIZE }, request, language),
-        cellsOf: (item) =>
-          columns.map(({ field, emptyWithout }) =>
-            emptyWithout !== undefined && readCell(item, emptyWithout, language) === null
+        cellsOf(item) {
+          const row = list.rowOf?.(item, language) ?? item;
+          return columns.map(({ field, emptyWithout }) =>
+            emptyWithout !== undefined && readCell(row, emptyWithout, language) === null
               ? null
-              : readCell(item, field, language, list.words),
-          ),
+              : readCell(row, field, language, list.words),
+          );
+        },
       });
   };
 }

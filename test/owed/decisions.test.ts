@@ -55,6 +55,36 @@ describe('owed: requests for decisions', () => {
     expect(await home.owed()).to.deep.equal(ALL_OPEN);
   });
 
+  it('OWE-19 an undone decision and its undo add up to nothing, in the list and in its export', async () => {
+    const own = await office.addHome();
+    await own.receive(proposing(0, 0, 0, 0));
+    await office.undo(await own.decide('PAY', SELLER, { amount: '180' }));
+    await office.judge('reject', [(await own.request('GIVEN_UP', SELLER, { amount: '7' })).decision.id]);
+    await own.decide('GIVEN_UP', SELLER, { amount: '20' });
+    await own.request('WAIT', SELLER, { untilMonth: inMonths(1) });
+    const path = `/owner-decisions?platformStationId=${own.platformStationId}` as const;
+    const { items } = await office.get(path);
+    expect(items.map((one) => `${one.amount} ${one.amountInForce}`).slice(1)).to.deep.equal([
+      '20.00 20.00',
+      '7.00 0.00',
+      '180.00 0.00',
+      '180.00 0.00',
+    ]);
+    const { text } = await office.world.plane.ask('GET', `${path}&format=csv&lang=en`);
+    const rows = text
+      .trimEnd()
+      .split('\r\n')
+      .map((line) => line.replaceAll('"', '').split(','));
+    expect(rows.map((cells) => [cells[3], cells[4], cells.at(-1)].join(' | '))).to.deep.equal([
+      'Kind | Amount | Amount in force',
+      'Postpone | 380.00 | 0.00',
+      'Waived | 20.00 | 20.00',
+      'Waived | 7.00 | 0.00',
+      'Undo: Supplementary payment | -180.00 | 0.00',
+      'Supplementary payment | 180.00 | 0.00',
+    ]);
+  });
+
   it('OWE-6 refuses more than is open, a kind that does not fit, and an unknown owner', async () => {
     const tooMuch = await home.request('GIVEN_UP', SELLER, { month: monthOf(7), amount: '100.01' });
     expect(

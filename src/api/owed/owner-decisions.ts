@@ -12,6 +12,7 @@ import {
 } from '../../actions/owed/decide.ts';
 import { isId } from '../../domain/ids.ts';
 import { maskCardNumbers } from '../../domain/masked.ts';
+import { amountInForceOf } from '../../domain/owed/decision-amounts.ts';
 import { describeEffects, worthsOf } from '../../domain/owed/decision-options.ts';
 import { DECISION_KIND_WORDS, DECISION_KINDS, OWED_REASONS } from '../../domain/owed/owed-words.ts';
 import type { Plan } from '../../domain/owed/plan-decision.ts';
@@ -29,6 +30,7 @@ import { column } from '../headings.ts';
 import { readIdCursor } from '../list-parameters.ts';
 import { command, list } from '../route.ts';
 import { MUST_BE_ID, message } from '../schema-texts.ts';
+import { AMOUNT_IN_FORCE, amountInForce, markingUndos } from './decision-export.ts';
 import { acceptedOwnerWarnings, ownerWarnings, warningsIn } from './warnings.ts';
 
 const AT_ONCE_MAX = 500;
@@ -77,6 +79,7 @@ const decision = namedSchema(
     householdName: text.nullable().meta({ description: 'The owner’s name at the time of the request.' }),
     kind: z.enum(DECISION_KINDS),
     amount: money,
+    amountInForce,
     partReason: z.enum(OWED_REASONS).nullable(),
     billYearMonth: month.nullable(),
     untilMonth: month.nullable(),
@@ -103,6 +106,7 @@ async function readDecisions(db: Db, ids: readonly string[], language: Language)
   const warningsOf = await readDecisionWarnings(db, decisions);
   return decisions.map((one) => ({
     ...one,
+    amountInForce: amountInForceOf(one),
     warnings: warningsIn(language, warningsOf.get(one.id) ?? []),
     ...effectsOf(one, language),
     createTime: isoInstant(one.createTime),
@@ -161,7 +165,9 @@ const listRoute = list('GET /owner-decisions', {
       column('untilMonth', 'Waits until', '延后至'),
       column('undoesDecisionId', 'Undoes', '撤销的处理'),
       ...APPROVAL_COLUMNS,
+      AMOUNT_IN_FORCE,
     ],
+    rowOf: markingUndos(DECISION_KIND_WORDS),
     words: { kind: DECISION_KIND_WORDS, status: SETTLEMENT_STATUS_WORDS },
   },
   async read({ store }, given, { cursor, limit }, { language }) {

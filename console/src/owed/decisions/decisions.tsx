@@ -3,6 +3,7 @@
 import { Flex } from 'antd';
 import { useState } from 'react';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
+import { signedAmountOf } from '../../../../src/domain/owed/decision-amounts.ts';
 import { isSamePerson } from '../../../../src/domain/users/user-name.ts';
 import {
   approveOwnerDecisions,
@@ -18,7 +19,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { ExportButtons } from '../../parts/export-buttons.tsx';
 import { ChoiceField, StationsFilter } from '../../parts/filter-fields.tsx';
 import { Page } from '../../parts/page.tsx';
-import { amountColumn, RecordTable } from '../../parts/record-table.tsx';
+import { RecordTable, Totals } from '../../parts/record-table.tsx';
 import { StateTag, type Tone } from '../../parts/state-tag.tsx';
 import { StationCell } from '../../parts/station-cell.tsx';
 import { SettlementActions, useKindText } from '../../payments/overpayments/settlements.tsx';
@@ -72,9 +73,8 @@ export function Decisions({ filters }: { filters: DecisionFilters }) {
   const { decisions: words, overpayments: common, filters: labels } = useTexts();
   const query = useDecisions(filters);
   const [tickedIds, setTickedIds] = useState<readonly string[]>([]);
-  const pending = (query.data?.pages[0]?.items ?? []).flatMap((one) =>
-    one.status === 'PENDING' && !isSettlement(one) ? one : [],
-  );
+  const rows = query.data?.pages[0]?.items ?? [];
+  const pending = rows.flatMap((one) => (one.status === 'PENDING' && !isSettlement(one) ? one : []));
   const ticked = pending.filter(({ id }) => tickedIds.includes(id));
   const canTick = useHasRole('clerk') && pending.length > 1;
   return (
@@ -83,6 +83,7 @@ export function Decisions({ filters }: { filters: DecisionFilters }) {
       label={words.title}
       emptyText={words.empty}
       rowKey={keyOf}
+      totals={!query.hasNextPage && <DecisionTotals rows={rows} />}
       {...(canTick && {
         actions: <Verdicts decisions={ticked} isTicked />,
         rowSelection: {
@@ -97,7 +98,7 @@ export function Decisions({ filters }: { filters: DecisionFilters }) {
       columns={[
         { title: common.household, render: (_, one) => <StationCell {...one} partnerStationNo={null} /> },
         { title: words.kind, render: (_, one) => <Content row={one} /> },
-        amountColumn(words.amount, (one) => one.amount),
+        { title: words.amount, align: 'right', render: (_, one) => <Amount value={signedAmountOf(one)} /> },
         {
           title: common.requestedBy,
           render: (_, one) => (
@@ -124,6 +125,14 @@ export function Decisions({ filters }: { filters: DecisionFilters }) {
       ]}
     />
   );
+}
+
+function DecisionTotals({ rows }: { rows: readonly DecisionRow[] }) {
+  const { decisions: words, overpayments } = useTexts();
+  const pending = rows.filter(({ status }) => status === 'PENDING').map(signedAmountOf);
+  const inForce = { name: words.inForce, amount: moneyText(sumOf(rows.map((one) => one.amountInForce))) };
+  const waiting = { name: overpayments.statuses.PENDING, amount: moneyText(sumOf(pending)) };
+  return <Totals count={rows.length} sums={pending.length === 0 ? [inForce] : [inForce, waiting]} />;
 }
 
 function Content({ row }: { row: DecisionRow }) {
@@ -213,7 +222,7 @@ function Verdicts({ decisions, isTicked = false }: { decisions: readonly Decisio
               <KindText decision={same[0]!} />
             </strong>
             {` · ${same.length === 1 ? (same[0]!.householdName ?? same[0]!.platformStationNo) : words.accounts(same.length)} · `}
-            <Amount value={moneyText(sumOf(same.map((one) => one.amount)))} />
+            <Amount value={moneyText(sumOf(same.map(signedAmountOf)))} />
             <div className="soft">
               {same[0]!.undoesDecisionId === null ? hintOf(words, same[0]!) : words.undoAbout}
             </div>

@@ -114,6 +114,7 @@ export const decisions = (t: Say, language: Language) => ({
     '户主退回的款项并非多付。登记后，相应的租金重新成为欠付。',
   ),
   amount: t('Amount', '金额'),
+  inForce: t('In force', '生效金额'),
   atMost: (amount: string) => t(`At most ${amount}`, `最多 ${amount}`),
   untilMonth: t('Postpone until', '延后至哪个月'),
   request: t('Ask for approval', '提交批准'),

@@ -1,4 +1,5 @@
 /** Texts for overpayments and their settlements. */
+import { undoOf } from '../../../../src/domain/owed/decision-amounts.ts';
 import {
   OFFSET_WARNING_WORDS,
   SETTLEMENT_KIND_WORDS,
@@ -64,7 +65,7 @@ export const overpayments = (t: Say, language: Language) => ({
   settlements: t('Settlements', '多付处理'),
   statuses: wordsIn(language, SETTLEMENT_STATUS_WORDS),
   offsetAgainst: (month: string) => t(`Offset against ${month}`, `抵减${month}`),
-  undoing: (what: string) => t(`Undo: ${what}`, `撤销：${what}`),
+  undoing: (what: string) => undoOf(what)[language],
   requestedBy: t('Request', '申请'),
   byOther: t('Another clerk must approve it', '须由另一位财务批准'),
   approve: t('Approve', '批准'),

@@ -36,6 +36,7 @@ import { id, instant, money, month, namedSchema, stationFields, text } from '../
 import { filter } from '../../filters.ts';
 import { column, STATION } from '../../headings.ts';
 import { readIdCursor } from '../../list-parameters.ts';
+import { AMOUNT_IN_FORCE, amountInForce, markingUndos } from '../../owed/decision-export.ts';
 import { ownerWarnings, warningsIn } from '../../owed/warnings.ts';
 import { command, list, show } from '../../route.ts';
 import { message } from '../../schema-texts.ts';
@@ -92,6 +93,7 @@ const settlement = namedSchema(
     billYearMonth: month.meta({ description: 'The overpaid month.' }),
     kind: z.enum(SETTLEMENT_KINDS),
     amount: money,
+    amountInForce,
     offsetMonth: month.nullable(),
     undoesSettlementId: id.nullable().meta({
       description: 'Set if this settlement reverses an earlier settlement: the id of the earlier settlement.',
@@ -134,7 +136,9 @@ const listSettlementsRoute = list('GET /overpayment-settlements', {
       column('undoesSettlementId', 'Undoes', '撤销的处理'),
       column('warnings', 'Warnings', '提醒'),
       ...APPROVAL_COLUMNS,
+      AMOUNT_IN_FORCE,
     ],
+    rowOf: markingUndos(SETTLEMENT_KIND_WORDS),
     words: { kind: SETTLEMENT_KIND_WORDS, status: SETTLEMENT_STATUS_WORDS, warnings: OFFSET_WARNING_WORDS },
   },
   read: ({ store }, given, { cursor, limit }) =>

@@ -1,5 +1,6 @@
 /** Statements on the settlements of overpayments. A caller that writes must hold the guard of the platform station. */
 
+import { amountInForceOf } from '../../../domain/owed/decision-amounts.ts';
 import type {
   NewSettlementEntry,
   OffsetWarning,
@@ -131,6 +132,7 @@ async function listWhere(db: Db, condition: Statement) {
   );
   return rows.map((row) => ({
     ...row,
+    amountInForce: amountInForceOf(row),
     createTime: isoInstant(row.createTime),
     decidedTime: instantOrNull(row.decidedTime),
   }));
@@ -180,9 +182,11 @@ export async function listSettlements(db: Db, filter: SettlementFilter, page: Id
   };
 }
 
+/** An undo counts negatively, as in the list of decisions (OWE-19). */
 export async function sumPendingSettlements(db: Db) {
+  const signed = sql`IF(${settlement.undoesSettlementId} IS NULL, ${settlement.amount}, -${settlement.amount})`;
   const { count, amount, since } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${settlement.amount}), 0.00) ${AS.text('amount')},
+    sql`SELECT COUNT(*) ${AS.text('count')}, COALESCE(SUM(${signed}), 0.00) ${AS.text('amount')},
                MIN(${settlement.createTime}) ${AS.textOrNull('since')}
           FROM ${settlement.by('idx_settlement_status')} WHERE ${is(settlement.status, 'PENDING')}`,
   );
