@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { CFB } from '@e965/xlsx';
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { renewAllStale } from '../../src/actions/owed/jobs/renew-accounts.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
 import { BankAccount } from '../../src/store/entities/bank-account.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { APRIL, type Books, debitOf, FEE, openBooks } from '../bank/bank-set-up.ts';
-import { type Order, openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
+import { type Order, openTreasury, type Treasury, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
@@ -102,6 +103,53 @@ describe('the steps of the month', function () {
     await order.makeList();
     await order.download();
     expect(await openSteps()).to.deep.equal(['ORDER 220.00 next', 'AUDIT 660.00', 'RESULTS 440.00']);
+  });
+
+  it('INB-4 RPT-2 each transfer of an order counts once: withdrawn, to download, at the bank, or payable again', async () => {
+    const company = await office.addCompany(5);
+    await company.saveTemplate({ transfersMax: 1 });
+    const order = await company.approveOrder();
+    await order.makeList();
+    const change = async (who: 'Lin' | 'Wang', path: string) => {
+      expect((await office.post(who, `${order.path}/batches/${path}`)).status).to.be.below(300);
+      await company.drain();
+    };
+    const figures = async () => {
+      const { inbox } = await office.get('/today');
+      await renewAllStale(office.world.store);
+      return [
+        ...(await openSteps()).map((step) => step.replace(' next', '')),
+        ...inbox
+          .filter(({ code }) => code === 'ORDER_CONFIRM_WITHDRAWAL')
+          .map((one) => `withdrawn ${one.amount}`),
+        `due ${(await due()).map(({ batch }) => batch!.batchNo)}`,
+        `forecast ${(await office.get('/reports/cash-forecast')).total.atBank}`,
+      ].join(', ');
+    };
+    const files = [];
+    for (const batchNo of [1, 2, 3, 4]) files.push((await order.download(`batchNo=${batchNo}`)).bytes);
+    expect(await figures()).to.equal('ORDER 1320.00, BANK 330.00, RESULTS 1320.00, due 5, forecast 1320.00');
+    await change('Lin', '1/withdraw');
+    await change('Lin', '2/withdraw');
+    expect(await figures()).to.equal(
+      'ORDER 1320.00, BANK 330.00, RESULTS 660.00, withdrawn 660.00, due 5, forecast 660.00',
+    );
+    await change('Wang', '1/release');
+    await order.download('batchNo=5');
+    expect(await figures()).to.equal(
+      'ORDER 1650.00, RESULTS 990.00, withdrawn 330.00, due , forecast 990.00',
+    );
+    await change('Wang', '2/release');
+    expect(await figures()).to.equal('ORDER 1980.00, RESULTS 990.00, due , forecast 990.00');
+    // The only result is a failure, so nothing is paid.
+    await office.upload(
+      transfersOf(files[2]!).map((one) => ({ ...one, result: '失败' })),
+      order,
+    );
+    await company.drain();
+    expect(await figures()).to.equal('ORDER 2310.00, RESULTS 660.00, due , forecast 660.00');
+    await office.post('Lin', `${order.path}/payment-list/withdrawals`, order.version);
+    expect(await figures()).to.equal('ORDER 2310.00, due , forecast 0.00');
   });
 
   it('INB-4 INB-7 a rejected order waits in the step of the order', async () => {

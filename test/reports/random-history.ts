@@ -12,6 +12,7 @@ import type { Answer } from '../support/api/control-plane.ts';
 import { monthOf, paid } from '../support/worlds/household.ts';
 import { approvePublished, ask, type OpenSubmit } from '../support/worlds/payments.ts';
 import { acceptPush } from '../support/worlds/stages.ts';
+import { type PlayedBatch, PlayedBatches } from './played-batches.ts';
 
 export const VILLAGE = '东庄村';
 
@@ -43,14 +44,19 @@ const KINDS = [
   ...['return', 'return', 'earlierPayment', 'sale', 'move', 'move', 'move', 'cancelledMove', 'secondPartner'],
   ...['waiver', 'waiver', 'decision', 'decision', 'approval', 'settlement'],
 ] as const;
-export type StepKind = (typeof KINDS)[number];
+const KINDS_WITH_BATCHES = [
+  ...['batches', 'batches', 'batches', 'withdrawal', 'withdrawal', 'withdrawal'],
+  ...['pay', 'fail', 'return', 'move', 'waiver', 'undo'],
+] as const;
+export type StepKind = (typeof KINDS | typeof KINDS_WITH_BATCHES)[number];
 
 /** `choice` picks among whatever the step offers then. */
-const anyStep = fc.record({
-  kind: fc.constantFrom(...KINDS),
-  month: fc.constantFrom(...MONTHS),
-  choice: fc.nat(59),
-});
+const anyStepOf = (kinds: readonly StepKind[]) =>
+  fc.record({
+    kind: fc.constantFrom(...kinds),
+    month: fc.constantFrom(...MONTHS),
+    choice: fc.nat(59),
+  });
 
 export const anyHistory = fc.record({
   paymentBasis: fc.constantFrom('RENT', 'PROPOSAL'),
@@ -58,9 +64,20 @@ export const anyHistory = fc.record({
   opening: fc.constantFrom(0, 0, 150, -50),
   /** The choice of each month's first bill. */
   bills: fc.array(fc.nat(59), { minLength: MONTHS.length, maxLength: MONTHS.length }),
-  steps: fc.array(anyStep, { maxLength: 16, size: 'max' }),
+  steps: fc.array(anyStepOf(KINDS), { maxLength: 16, size: 'max' }),
 });
 export type History = typeof anyHistory extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** July to September have a bill. A move gives an order a second batch. */
+export const anyHistoryWithBatches = fc
+  .array(anyStepOf(KINDS_WITH_BATCHES), { minLength: 4, maxLength: 8, size: 'max' })
+  .map(
+    (steps): History => ({
+      ...{ paymentBasis: 'RENT', paymentCycle: null, opening: 0, bills: [2, 2, 2, 0] },
+      steps: [{ kind: 'move', month: 8, choice: 0 }, ...steps],
+    }),
+  );
+
 type Step = History['steps'][number];
 
 interface PaidBill {
@@ -84,15 +101,37 @@ export class PlayedRoof {
   readonly #openOrders: OpenSubmit[] = [];
   readonly #paidBills: PaidBill[] = [];
   readonly #moveMonths: number[] = [];
+  readonly #batches: PlayedBatches;
+  /** The amounts of the decisions that were not undone, by id. */
+  readonly #decided = new Map<string, string>();
   #lastNo = 0;
 
   constructor(office: Office, history: History) {
     this.#office = office;
     this.#history = history;
+    this.#batches = new PlayedBatches(office);
   }
 
   get stationId(): string {
     return this.#homes[0]!.platformStationId;
+  }
+
+  get decidedAmounts(): string[] {
+    return [...this.#decided.values()];
+  }
+
+  /** The amounts of the bills in the batches with this state. */
+  amountsIn(state: PlayedBatch['state']): string[] {
+    return this.#batches.list(state).flatMap(({ bills }) => bills.map((one) => one.amount));
+  }
+
+  /** The amounts of the bills in the orders that await approval. */
+  async readSubmittedAmounts(): Promise<string[]> {
+    const amounts = [];
+    for (const { orderId } of this.#openOrders)
+      for (const one of (await this.#office.get(`/payment-orders/${orderId}/bills`)).items)
+        amounts.push(one.amount);
+    return amounts;
   }
 
   /** Our rent is 100 a month. Most months get a verified bill of the partner. */
@@ -151,6 +190,23 @@ export class PlayedRoof {
       case 'pay':
         await this.#order(home);
         return this.#reportResults(true);
+      case 'batches':
+        await this.#batches.equip(home);
+        await this.#drain();
+        if (!(await this.#order(home))) return false;
+        await this.#batches.make(this.#openOrders.pop()!, choice);
+        return true;
+      case 'withdrawal': {
+        const batch = pick(this.#batches.list('due', 'sent', 'withdrawn'), choice);
+        if (batch === undefined) return false;
+        await this.#batches.advance(batch);
+        if (batch.state === 'sent') await this.#batches.advance(batch);
+        return true;
+      }
+      case 'undo': {
+        const id = pick([...this.#decided.keys()], choice);
+        return id !== undefined && (await this.#office.undo(id)) === 'APPROVED' && this.#decided.delete(id);
+      }
       case 'fail':
         return this.#reportResults(false);
       case 'return':
@@ -252,13 +308,20 @@ export class PlayedRoof {
 
   async #reportResults(isPaid: boolean): Promise<boolean> {
     const orders = this.#openOrders.splice(0);
+    const sent: Pick<PlayedBatch, 'order' | 'bills'>[] = [];
     for (const order of orders)
-      for (const { orderBillId, amount } of (await this.#office.get(`/payment-orders/${order.orderId}/bills`))
-        .items) {
+      sent.push({ order, bills: (await this.#office.get(`/payment-orders/${order.orderId}/bills`)).items });
+    // Only one batch gets its results, so that an order can be partly answered.
+    for (const batch of this.#batches.list('sent').slice(0, 1)) {
+      sent.push(batch);
+      batch.state = 'answered';
+    }
+    for (const { order, bills } of sent)
+      for (const { orderBillId, amount } of bills) {
         await this.#report(order, orderBillId, isPaid ? paid(amount) : { outcome: 'FAILED' });
         if (isPaid) this.#paidBills.push({ order, orderBillId, amount });
       }
-    return orders.length > 0;
+    return sent.length > 0;
   }
 
   async #returnPayment(choice: number): Promise<boolean> {
@@ -288,7 +351,8 @@ export class PlayedRoof {
 
   /** Both partners have the roof from this month on. */
   async #addPartner(month: number, choice: number): Promise<boolean> {
-    if (this.#homes.length > 1 || this.#openOrders.length > 0) return false;
+    const openBatches = this.#batches.list('due', 'sent', 'withdrawn');
+    if (this.#homes.length > 1 || this.#openOrders.length + openBatches.length > 0) return false;
     const { paymentBasis, paymentCycle } = this.#history;
     const home = await this.#office.addHome({ paymentBasis, paymentCycle }, this.#homes[0]);
     this.#homes.push(home);
@@ -308,7 +372,8 @@ export class PlayedRoof {
     );
     if (options.length === 0) return false;
     const { kind, owner, partReason, month } = pick(options, choice)!;
-    await home.decide(kind, owner, { ...(partReason && { partReason }), ...(month && { month }) });
+    const id = await home.decide(kind, owner, { ...(partReason && { partReason }), ...(month && { month }) });
+    this.#decided.set(id, (await this.#office.get('/owner-decisions')).items[0]!.amount);
     return true;
   }
 

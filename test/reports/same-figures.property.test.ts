@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { noteFigure } from '../support/run/figures.ts';
 import { assertProperty } from '../support/run/properties.ts';
 import { HAS_FIXED_SEED } from '../support/run/seed.ts';
-import { anyHistory } from './random-history.ts';
+import { anyHistory, anyHistoryWithBatches } from './random-history.ts';
 import { playAndCompare } from './same-figures.ts';
 
 const SIZE = {
@@ -19,7 +19,7 @@ const REQUIRED = ['RENT', 'PROPOSAL', 'sale', 'move', 'return', 'waiver', 'secon
 describe('reports: one set of figures', function () {
   this.timeout(1_800_000);
 
-  it('RPT-11 BAL-7 after each step of any history, all pages have the figures of the owners’ accounts', async () => {
+  it('RPT-11 BAL-7 INB-4 after each step of any history, all pages have the figures of the owners’ accounts', async () => {
     const taken: string[] = [];
     await assertProperty('histories of a roof', SIZE, anyHistory, async (history) => {
       taken.push(history.paymentBasis, ...(await playAndCompare(history)));
@@ -27,5 +27,14 @@ describe('reports: one set of figures', function () {
     const counts = [...Map.groupBy(taken, (kind) => kind)].map(([kind, same]) => `${kind} ${same.length}`);
     noteFigure('steps of these histories', counts.sort().join(', '));
     if (HAS_FIXED_SEED) expect(taken).to.include.members(REQUIRED);
+  });
+
+  it('RPT-11 INB-4 while batches are downloaded, withdrawn and answered, Today and the inbox have each transfer once', async () => {
+    const taken: string[] = [];
+    const size = { ...SIZE, runs: { short: 5, full: 100 }, runsMin: { short: 5, full: 20 } };
+    await assertProperty('histories with batches', size, anyHistoryWithBatches, async (history) => {
+      taken.push(...(await playAndCompare(history)));
+    });
+    if (HAS_FIXED_SEED) expect(taken).to.include.members(['batches', 'withdrawal']);
   });
 });

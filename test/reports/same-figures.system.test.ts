@@ -154,6 +154,22 @@ describe('reports: the same figures on all pages', () => {
       ],
     }));
 
+  it('RPT-11 INB-4 OWE-6 three batches of an order are withdrawn, released and answered, and a waiver is undone', async () => {
+    const steps = [
+      { kind: 'move', month: 8, choice: 0 },
+      { kind: 'move', month: 9, choice: 0 },
+      { kind: 'batches', month: 7, choice: 0b01_01_10 },
+      { kind: 'withdrawal', month: 7, choice: 1 },
+      { kind: 'withdrawal', month: 7, choice: 0 },
+      { kind: 'fail', month: 7, choice: 0 },
+      { kind: 'waiver', month: 7, choice: 0 },
+      { kind: 'undo', month: 7, choice: 0 },
+    ] as const;
+    const history = { paymentBasis: 'RENT', paymentCycle: null, opening: 0 } as const;
+    const taken = await playAndCompare({ ...history, bills: [2, 2, 2, 0], steps: [...steps] });
+    expect(taken).to.deep.equal(steps.map(({ kind }) => kind));
+  });
+
   it('RPT-7 an owner keeps the name if the next partner’s mapping has none', async () => {
     const first = await addHome({});
     await first.receive({ 7: [100, null] });

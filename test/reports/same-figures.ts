@@ -66,6 +66,8 @@ export async function playAndCompare(history: History): Promise<StepKind[]> {
       if (!(await roof.take(step))) continue;
       taken.push(step.kind);
       await assertSameFigures(office, roof.stationId, importedUnder);
+      await compareWaitingMoney(office, roof);
+      await compareDecisions(office, roof);
     }
     return taken;
   } finally {
@@ -125,7 +127,7 @@ async function compareWhatWeOwe(office: Office, books: RoofBooks): Promise<void>
   );
 }
 
-/** The table of RPT-1. No order of these histories is downloaded, and no roof has a plan. */
+/** The table of RPT-1. Money at the bank counts with `toPay` here. No roof has a plan. */
 const REASONS_OF_COLUMN: Readonly<
   Record<'toPay' | 'blocked' | 'unbilled' | 'future', readonly OwedReason[]>
 > = {
@@ -191,6 +193,45 @@ async function compareToday(office: Office, books: RoofBooks): Promise<void> {
     expect(late?.count, `Today’s late bills of ${month}`).to.equal(missing.length);
     expect(Number(late!.amount), `Today’s late rent of ${month}`).to.be.at.least(Number(owed));
   }
+}
+
+/** INB-4, INB-7, RPT-2 */
+async function compareWaitingMoney(office: Office, roof: PlayedRoof): Promise<void> {
+  const { steps, inbox, toPay } = await office.get('/today');
+  // A result that is not booked counts in the results step, and the history's record does not follow it.
+  if (inbox.some(({ code }) => code === 'RESULTS_UNMATCHED')) return;
+  const sumIn = (state: Parameters<PlayedRoof['amountsIn']>[0]) => sumOf(roof.amountsIn(state));
+  const submitted = sumOf(await roof.readSubmittedAmounts());
+  expectSame(
+    'Today’s steps',
+    steps.flatMap(({ step, state, amount: sum }): Entry[] =>
+      state === 'OPEN' && ['ORDER', 'AUDIT', 'BANK', 'RESULTS'].includes(step) ? [[step, sum!]] : [],
+    ),
+    Object.entries({ ORDER: toPay.amount, AUDIT: submitted, BANK: sumIn('due'), RESULTS: sumIn('sent') }),
+  );
+  expectSame(
+    'the inbox’s orders',
+    inbox.filter(({ code }) => code.startsWith('ORDER_')).map((one) => [one.code, one.amount ?? '0']),
+    Object.entries({
+      ORDER_AUDIT: submitted,
+      ORDER_DOWNLOAD_FILES: sumIn('due'),
+      ORDER_RECORD_RESULTS: sumIn('sent'),
+      ORDER_CONFIRM_WITHDRAWAL: sumIn('withdrawn'),
+    }),
+  );
+  // The forecast has only rent that is owed, and a transfer may pay more.
+  const { atBank } = (await office.get('/reports/cash-forecast')).total;
+  expect(Number(atBank), 'the forecast’s money at the bank').to.be.at.most(sumIn('sent').toNumber());
+}
+
+/** OWE-6 */
+async function compareDecisions(office: Office, roof: PlayedRoof): Promise<void> {
+  const { items } = await office.get('/owner-decisions');
+  expectSame(
+    'the decisions in force',
+    items.map((one) => ['in force', one.amountInForce]),
+    [['in force', sumOf(roof.decidedAmounts)]],
+  );
 }
 
 function noteImports(books: RoofBooks, importedUnder: ImportedUnder): void {

@@ -67,7 +67,7 @@ export function stepsOf({
   const paid = partOf(figures, 'PAID');
   const ordered = sumOfBills([paid, partOf(figures, 'IN_PAYMENT')]);
   const ifReached = (...steps: MonthStep[]) => (steps.some(isOpen) ? ordered : paid);
-  // Such an order is in no step, but its money has neither reached the bank nor been paid.
+  // Such a batch is in no step, but its money has neither reached the bank nor been paid.
   const hasWithdrawnBatch = lines.some(({ code }) => code === 'ORDER_CONFIRM_WITHDRAWAL');
   const passed = {
     BILLS: figures.received,

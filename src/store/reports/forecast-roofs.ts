@@ -10,7 +10,7 @@ import { StoredOpenItem } from '../entities/owed.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import { PaymentBatch } from '../entities/payment-batch.ts';
-import { PaymentListCompany, PaymentListLine } from '../entities/payment-list.ts';
+import { PaymentListCompany, PaymentListLine, PaymentListWithdrawal } from '../entities/payment-list.ts';
 import { RentPlanTable } from '../entities/rent-plan.ts';
 import { byStation } from '../owed/roof-money.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
@@ -30,6 +30,7 @@ const openItem = alias(StoredOpenItem, 'part');
 const partner = alias(PartnerTable, 'p');
 const plan = alias(RentPlanTable, 'rent_plan');
 const station = alias(PropStation, 's');
+const withdrawal = alias(PaymentListWithdrawal, 'withdrawal');
 
 const STATIONS_AT_ONCE = 1_000;
 
@@ -142,7 +143,10 @@ async function listMappings(db: Db, inRange: StationRange, terms: TermsByPartner
   return mappings.sort((one, other) => one.activeFromMonth.localeCompare(other.activeFromMonth));
 }
 
-/** A bill has been sent once its batch was downloaded; without batches, its company's payment list (LST-11). */
+/** A bill has been sent once its batch was downloaded; without batches, its company's payment list (LST-11). A withdrawal ends that. */
+const IS_SENT = sql`(IF(${line.batchNo} IS NULL, ${listed.awaitsDownload} <=> 0, ${batch.downloadTime} IS NOT NULL AND ${batch.withdrawnBy} IS NULL)
+  AND NOT EXISTS (SELECT 1 FROM ${withdrawal} WHERE ${withdrawal.paymentOrderVersionId} = ${line.paymentOrderVersionId}))`;
+
 async function listOrderedAmounts(
   db: Db,
   stationIds: readonly string[],
@@ -152,7 +156,7 @@ async function listOrderedAmounts(
     sql`SELECT ${lock.platformStationId.as('stationId')}, ${pick(orderBill, 'amount')}, ${pick(batch, 'payingAccountId')},
                COALESCE(${line.projectCompanyId}, ${keptNames.projectCompanyId}, ${bookedCompanyIdOf(mapping, lock.billYearMonth)})
                  ${AS.text('projectCompanyId')},
-               IF(${line.batchNo} IS NULL, ${listed.awaitsDownload} <=> 0, ${batch.downloadTime} IS NOT NULL) ${AS.numeric('sent')}
+               ${IS_SENT} ${AS.numeric('sent')}
           FROM ${lock.by('idx_bill_lock_station')}
           STRAIGHT_JOIN ${orderBill.by('PRIMARY')} ON ${orderBill.id} = ${lock.orderBillId}
           STRAIGHT_JOIN ${mapping.by('uk_mapping_partner_platform')}

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import type { CountedMonth } from '../../../src/domain/overview/month-counts.ts';
 import { stepsOf } from '../../../src/domain/overview/steps.ts';
+import { divideOrder } from '../../../src/domain/payments/orders/order-work.ts';
 
 describe('domain: the steps before the new bills', () => {
   const bills = { bills: 3, amount: '330.00' };
@@ -40,5 +41,29 @@ describe('domain: the steps before the new bills', () => {
   ] as const)
     it(`INB-4 with ${codes.join(' and ')}, the next step is ${next}`, () => {
       expect(stepsWith(codes, more).find(({ isNext }) => isNext)?.step).to.equal(next);
+    });
+});
+
+describe('domain: the steps of an order’s files', () => {
+  const due = (amount: string) => ({ amount, isDownloaded: false, isWithdrawn: false });
+  const sent = (amount: string) => ({ ...due(amount), isDownloaded: true });
+  const withdrawn = (amount: string) => ({ ...sent(amount), isWithdrawn: true });
+
+  for (const [errand, files, expected] of [
+    ['DOWNLOAD_FILES', [due('10'), due('20')], 'DOWNLOAD_FILES 30.00 Lin'],
+    ['DOWNLOAD_FILES', [due('10'), sent('20')], 'DOWNLOAD_FILES 10.00 Lin, RECORD_RESULTS 20.00'],
+    ['RECORD_RESULTS', [due('10')], 'RECORD_RESULTS 10.00 Lin'],
+    ['CONFIRM_WITHDRAWAL', [withdrawn('140'), sent('0')], 'CONFIRM_WITHDRAWAL 140.00 Lin'],
+    [
+      'CONFIRM_WITHDRAWAL',
+      [withdrawn('0'), due('10'), sent('2930')],
+      'CONFIRM_WITHDRAWAL 0.00 Lin, DOWNLOAD_FILES 10.00, RECORD_RESULTS 2930.00',
+    ],
+  ] as const)
+    it(`INB-4 an order is divided into ${expected}`, () => {
+      const work = divideOrder({ errand, people: [], except: ['Lin'] }, files);
+      expect(work.map((one) => [one.errand, one.amount, ...one.except].join(' ')).join(', ')).to.equal(
+        expected,
+      );
     });
 });

@@ -24,7 +24,7 @@ export async function listDueFiles(store: Store): Promise<DueFile[]> {
   const files: DueFile[] = [];
   for (const order of (await listWaitingOrders(store)).reverse()) {
     if (order.next.errand === 'MAKE_LIST') files.push({ order, batch: null, refusal: hold });
-    if (order.next.errand !== 'DOWNLOAD_FILES') continue;
+    if (!order.work.some(({ errand }) => errand === 'DOWNLOAD_FILES')) continue;
     const due = (await listBatches(store, order.id)).filter(
       (one) =>
         one.paymentOrderVersionId === order.publishedId && one.withdrawnBy === null && one.downloads === 0,

@@ -2,13 +2,14 @@
 
 import { awaitedApprovers } from '../../../domain/payments/audit/approvers.ts';
 import { type NextErrand, OPEN_ORDER_STEPS } from '../../../domain/payments/orders/order-step.ts';
+import { divideOrder, ERRANDS_OF_FILES, type OrderWork } from '../../../domain/payments/orders/order-work.ts';
 import type { Db } from '../../../store/db.ts';
 import { listApprovers, listAudits } from '../../../store/payments/audit/audits.ts';
 import { findConcernFigures } from '../../../store/payments/audit/concerns.ts';
 import { listBatches } from '../../../store/payments/lists/batches.ts';
 import { listCompaniesOfList, sumCompanies } from '../../../store/payments/lists/payment-list-lines.ts';
 import { findPaymentList } from '../../../store/payments/lists/sent-orders.ts';
-import { sumLockedBills } from '../../../store/payments/locks/bill-locks.ts';
+import { listUnansweredSums } from '../../../store/payments/lists/unanswered-sums.ts';
 import { listSubmitters } from '../../../store/payments/orders/payment-orders.ts';
 import { type ListedOrder, listOrders } from '../../../store/payments/session-and-order-lists.ts';
 
@@ -18,8 +19,8 @@ export type WaitingOrder = ListedOrder & {
   readonly next: NextErrand;
   /** The sum of its payment list. Bills that were left off are open work elsewhere. */
   readonly listedAmount: string | null;
-  /** The part that still awaits results. Null until a payment is booked. */
-  readonly remainingAmount: string | null;
+  /** All that it waits for, with the amounts. Its batches may be in different steps. */
+  readonly work: readonly OrderWork[];
 };
 
 /** The newest orders that wait for a person. An approved order has its approved amount as `amount`. */
@@ -33,19 +34,16 @@ export async function listWaitingOrders(db: Db): Promise<WaitingOrder[]> {
   for (const order of items) {
     const next = await findNextErrand(db, order);
     if (next === null) continue;
-    const isListed = next.errand === 'DOWNLOAD_FILES' || next.errand === 'RECORD_RESULTS';
+    const isListed = ERRANDS_OF_FILES.includes(next.errand);
     const listedAmount = isListed
       ? sumCompanies(await listCompaniesOfList(db, order.publishedId!)).amount
       : null;
-    const remainingAmount =
-      isListed && order.paidAmount !== '0.00' ? await sumLockedBills(db, order.publishedId!) : null;
-    waiting.push({
-      ...order,
-      amount: order.approvedAmount ?? order.amount,
-      next,
-      listedAmount,
-      remainingAmount,
-    });
+    const amount = order.approvedAmount ?? order.amount;
+    // A new order cannot pay the amount of an order that awaits its revision, so the order step must not offer it.
+    const work = isListed
+      ? divideOrder(next, await listUnansweredSums(db, order.id, order.publishedId!))
+      : [{ ...next, amount: next.errand === 'REVISE' ? null : amount }];
+    waiting.push({ ...order, amount, next, listedAmount, work });
   }
   return waiting;
 }

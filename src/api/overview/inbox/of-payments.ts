@@ -10,6 +10,7 @@ import {
   ORDER_ERRAND_WORDS,
   ORDER_ERRANDS,
 } from '../../../domain/payments/orders/order-step.ts';
+import type { OrderWork } from '../../../domain/payments/orders/order-work.ts';
 import { listWaitingEvents } from '../../../store/household-events/household-events.ts';
 import { findGapStart, findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import { isoInstant } from '../../../store/instant.ts';
@@ -62,7 +63,10 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
       actor: 'CLERK',
       isForCashier: CASHIER_ERRANDS.includes(errand),
       words: () => ({ en: `Payment order: ${en}`, zh: `付款单待${zh}` }),
-      read: ({ orders }) => orders.filter(({ next }) => next.errand === errand).map(caseOfOrder),
+      read: ({ orders }) =>
+        orders.flatMap((order) =>
+          order.work.filter((one) => one.errand === errand).map((one) => caseOfOrder(order, one)),
+        ),
     };
   }),
   {
@@ -180,17 +184,17 @@ export const PAYMENT_SOURCES: readonly InboxSource[] = [
   },
 ];
 
-function caseOfOrder({ id, orderNo, partnerName, amount, next, ...order }: WaitingOrder): Case {
+function caseOfOrder(
+  { id, orderNo, partnerName, ...order }: WaitingOrder,
+  { errand, ...work }: OrderWork,
+): Case {
   const hasFailed = order.step === 'SUBMIT' && order.lastVersionStatus === 'BUILD_FAILED';
   return {
     count: 1,
-    // A new order cannot pay the amount of an order that awaits its revision, so the order step must not offer it.
-    amount: next.errand === 'REVISE' ? null : (order.remainingAmount ?? order.listedAmount ?? amount),
+    ...work,
     since: isoInstant(order.createTime),
     subject: subjectOf(orderNo, partnerName),
-    people: next.people,
-    except: next.except,
     within: hasFailed ? ['SUBMITS_FAILED'] : [],
-    to: next.errand === 'AUDIT' ? `/payment-audit?order=${id}` : `/payment-orders/${id}`,
+    to: errand === 'AUDIT' ? `/payment-audit?order=${id}` : `/payment-orders/${id}`,
   };
 }

@@ -5,12 +5,11 @@
 
 import { LIVE_LOCK_STATUSES } from '../../../domain/payments/locks/lock-status.ts';
 import type { Db } from '../../db.ts';
-import { BillLock, OrderBill, PaymentOrderTable } from '../../entities/payment.ts';
+import { BillLock, PaymentOrderTable } from '../../entities/payment.ts';
 import { AS, alias, type Columns, is, type Statement, sql } from '../../statement.ts';
 
 const locks = alias(BillLock, 'live');
 const order = alias(PaymentOrderTable, 'holding_order');
-const orderBill = alias(OrderBill, 'o');
 
 /** The SQL condition that a lock holds its month. */
 export function isLive(lock: Columns<'lockStatus'>): Statement {
@@ -54,14 +53,4 @@ export async function listLocksOf(
               billYearMonth CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[1]')) asked`,
   );
   return rows.map((row) => ({ ...row, locked: Number(row.locked) === 1 }));
-}
-
-/** The amount of the bills that a published version still has locked. */
-export async function sumLockedBills(db: Db, versionId: string): Promise<string> {
-  const { amount } = await db.one(
-    sql`SELECT SUM(${orderBill.amount}) ${AS.textOrNull('amount')} FROM ${locks.by('idx_bill_lock_version')}
-          STRAIGHT_JOIN ${orderBill.by('PRIMARY')} ON ${orderBill.id} = ${locks.orderBillId}
-         WHERE ${locks.paymentOrderVersionId} = ${versionId} AND ${is(locks.lockStatus, 'ACTIVE')}`,
-  );
-  return amount ?? '0.00';
 }
