@@ -43,9 +43,9 @@ export const CONCERN_WORDS: Words<ConcernReason> = {
 export const CONCERN_ADVICE: Words<ConcernReason> = {
   MAY_BE_PAID: {
     en:
-      'This rent was sent to the bank before, or was reported as paid. If the bill pays several months, this may concern any ' +
+      'This rent was on an earlier payment list, or was reported as paid or failed. If the bill pays several months, this may concern any ' +
       'of them. Check on the bank statement that this money is still owed.',
-    zh: '该账期（或其拟付租金可能包含的账期）曾送银行，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
+    zh: '该账期（或其拟付租金可能包含的账期）曾列入付款清单，或有过付款记录。请对照银行流水，确认这笔钱确实未付。',
   },
   BEFORE_TAKEOVER: {
     en: 'This rent is from the time when the partner paid its households. Ask the partner whether it is still owed. If it was paid, reject the order, have it voided, and import the partner’s payments as earlier payments.',
