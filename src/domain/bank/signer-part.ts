@@ -4,7 +4,7 @@ import type { Words } from '../words.ts';
 
 /** From the least to the most. Only the person who has a bank file can change it. */
 export const SIGNER_PART_WORDS = {
-  NONE: { en: 'Not involved in the payments', zh: '未经手付款' },
+  NONE: { en: 'Neither downloaded bank files nor recorded results', zh: '未下载银行文件，也未录入银行结果' },
   RECORDED: { en: 'Recorded results', zh: '经手：录入银行结果' },
   DOWNLOADED: { en: 'Downloaded bank files', zh: '经手：下载银行文件' },
   BOTH: { en: 'Downloaded bank files and recorded results', zh: '经手：下载银行文件并录入银行结果' },
