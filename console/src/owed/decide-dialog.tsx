@@ -11,7 +11,7 @@ import { DECIDED_REASONS } from '../../../src/domain/owed/plan-decision.ts';
 import { type DecisionOption, requestOwnerDecisions, showStationAccountsOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
-import { TextField } from '../parts/field.tsx';
+import { SelectField, TextField } from '../parts/field.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -106,7 +106,15 @@ export function DecideButton({ accounts, reason, month, label, size = 'middle', 
       ) : (
         <Choices choices={ofMany} value={choice} onChange={choose} />
       )}
-      {limit === undefined ? null : (
+      {limit === undefined ? null : choice?.allowedAmounts ? (
+        <SelectField<string>
+          label={words.amount}
+          hint={words.wholeMonths}
+          value={asked}
+          options={choice.allowedAmounts.map((value) => ({ value, label: formats.money(value) }))}
+          onChange={setTyped}
+        />
+      ) : (
         <TextField
           label={words.amount}
           hint={words.atMost(formats.money(limit))}

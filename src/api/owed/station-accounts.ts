@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { calculateAccounts, isOpenWork, reasonIn } from '../../domain/owed/accounts.ts';
-import { listOptions } from '../../domain/owed/decision-options.ts';
+import { listAllowedAmounts, listOptions } from '../../domain/owed/decision-options.ts';
 import { DECISION_KINDS, OWED_REASONS } from '../../domain/owed/owed-words.ts';
 import { hasRejectedRent } from '../../domain/owed/plan-decision.ts';
 import { billOf } from '../../domain/owed/roof-books.ts';
@@ -49,6 +49,10 @@ const option = namedSchema(
     partReason: z.enum(OWED_REASONS).nullable(),
     month: month.nullable().meta({ description: 'With CUT and DIVIDE: the month of the bill.' }),
     amount: money.meta({ description: 'The largest amount to which this decision can apply.' }),
+    allowedAmounts: z.array(money).nullable().meta({
+      description:
+        'The amounts to choose from, smallest first, if missing bills are entered in whole months. Null: any amount up to `amount`.',
+    }),
     ...effectFields,
     warnings: ownerWarnings,
   }),
@@ -121,6 +125,7 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
       lastPayment: one.lastPayment,
       options: (isFilling ? [] : listOptions(books, one, currentMonth)).map((possible) => ({
         ...possible,
+        allowedAmounts: listAllowedAmounts(books, possible),
         ...effectsOf(possible, language),
         warnings: warningsIn(language, listDecisionWarnings(books, { ...possible, ownerId: one.ownerId })),
       })),

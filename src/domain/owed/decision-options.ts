@@ -13,7 +13,7 @@ import {
   type Plan,
   planDecision,
 } from './plan-decision.ts';
-import type { RoofBooks } from './roof-books.ts';
+import { isByRent, type RoofBooks } from './roof-books.ts';
 
 export interface DecisionOption extends Plan {
   readonly kind: DecisionKind;
@@ -63,6 +63,21 @@ export function listOptions(books: RoofBooks, account: OwnerAccount, currentMont
     }
     return 'code' in plan ? [] : { ...one, ...plan };
   });
+}
+
+/**
+ * A missing rent-based bill is entered whole (OWE-15). So such an option allows only the rent of its oldest month, of
+ * its two oldest months, and so on.
+ * @returns null if any amount up to the option's is allowed
+ */
+export function listAllowedAmounts(
+  books: RoofBooks,
+  { kind, partReason, parts }: DecisionOption,
+): string[] | null {
+  if (kind !== 'PAY' || partReason !== 'NO_BILL' || !parts.some((item) => isByRent(books, item))) return null;
+  return parts.flatMap(({ month }, at) =>
+    parts[at + 1]?.month === month ? [] : totalOf(parts.slice(0, at + 1)),
+  );
 }
 
 /**

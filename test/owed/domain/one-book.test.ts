@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import { paysDifferently } from '../../../src/domain/ledger/chosen-side.ts';
 import { ownersOf } from '../../../src/domain/overview/roof-periods.ts';
-import { listOptions } from '../../../src/domain/owed/decision-options.ts';
+import { listAllowedAmounts, listOptions } from '../../../src/domain/owed/decision-options.ts';
 import { type PaymentEvidence, recipientOf } from '../../../src/domain/owed/recipient.ts';
 import { monthOf, numberOf } from '../../ledger/domain/memory-station.ts';
 import { AnyClerk } from './any-clerk.ts';
@@ -153,6 +153,21 @@ describe('our amount can be paid', () => {
     roof.decide('PAY', SELLER);
     expect([roof.payable(), roof.pay(8).itemsOfOwner()]).to.deep.equal([{ A8: 150 }, []]);
   });
+
+  for (const [basis, allowed] of [
+    ['RENT', ['100.00', '180.00', '300.00']],
+    ['PROPOSAL', null],
+  ] as const)
+    it(`OWE-15 with ${basis}, each amount that is offered for missing bills is accepted`, () => {
+      const open = () => byRent({ basis }).plan(6, 100).plan(7, 80).plan(8, 120);
+      const roof = open();
+      const options = listOptions(roof.books(), roof.accounts()[0]!, monthOf(roof.today));
+      expect(listAllowedAmounts(roof.books(), options.find(({ kind }) => kind === 'PAY')!)).to.deep.equal(
+        allowed,
+      );
+      for (const amount of allowed ?? ['60.00'])
+        expect(open().decide('PAY', SELLER, { partReason: 'NO_BILL', amount }), amount).to.not.be.a('string');
+    });
 
   it('OWE-15 a missing bill is entered only on request and whole, and the partner’s own pays nothing more', () => {
     const roof = byRent().plan(7, 100);

@@ -116,6 +116,10 @@ export const decisions = (t: Say, language: Language) => ({
   amount: t('Amount', '金额'),
   inForce: t('In force', '生效金额'),
   atMost: (amount: string) => t(`At most ${amount}`, `最多 ${amount}`),
+  wholeMonths: t(
+    'Missing bills are entered in whole months, starting with the oldest.',
+    '缺少的账单从最早的账期起按整月补录。',
+  ),
   untilMonth: t('Postpone until', '延后至哪个月'),
   request: t('Ask for approval', '提交批准'),
   requested: t(
