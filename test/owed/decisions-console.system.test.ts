@@ -49,7 +49,7 @@ describe('console: decisions about owners’ accounts', function () {
     await press(dialog, label);
   }
 
-  it('OWE-6 OWE-18 VER-20 VER-30 VER-31 VER-32 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
+  it('OWE-6 OWE-18 OWE-19 VER-20 VER-30 VER-31 VER-32 one clerk pays our amount, asks from the bills and the household’s page, and another approves both at once', async () => {
     const [sold, forgotten] = [await office.addHome(), await office.addHome()];
     await sold.sell(8);
     await sold.receive(proposing(0, 0, 300));
@@ -131,10 +131,16 @@ describe('console: decisions about owners’ accounts', function () {
     await confirm(wang, '提交批准');
     await wang.getByRole('row', { name: /撤销.*补付.*待批准/ }).waitFor();
 
+    await wang.getByText(/生效金额 ¥400\.00待批准 [-−]¥300\.00/).waitFor();
+    expect(await approved.getByRole('button').count()).to.equal(0);
+
     await lin.reload();
-    await press(accounts, '处理…');
-    await confirm(lin, '提交批准', /^补付/);
-    await lin.getByText('该户主已有一项处理待批准').waitFor();
+    await accounts.getByText('处理待批准').waitFor();
+    expect(await accounts.getByRole('button', { name: /^(处理…|撤销处理)$/ }).count()).to.equal(0);
+    await press(accounts, '批准');
+    await confirm(lin, '批准');
+    await accounts.getByText('生效金额 ¥0.00').waitFor();
+    await accounts.getByRole('button', { name: '处理…' }).waitFor();
 
     await lin.goto(`/console/own-stations/${repaying.platformStationId}`);
     await press(accounts, '登记户主退回的款项…');
@@ -148,6 +154,7 @@ describe('console: decisions about owners’ accounts', function () {
     await press(accounts, '处理…');
     await lin.getByRole('radio', { name: /^补付/ }).check();
     await lin.getByRole('dialog').getByText(warning).waitFor();
+    await lin.getByRole('dialog').getByRole('combobox', { name: '金额' }).waitFor();
     await confirm(lin, '提交批准');
     await accounts.getByRole('row', { name: /补付.*待批准/ }).waitFor();
     await wang.reload();

@@ -55,6 +55,22 @@ describe('owed: requests for decisions', () => {
     expect(await home.owed()).to.deep.equal(ALL_OPEN);
   });
 
+  it('OWE-6 while a request or an undo waits, only a postponement is offered', async () => {
+    const own = await office.addHome();
+    await own.receive(proposing(0, 0, 0, 0));
+    const id = await own.decide('GIVEN_UP', SELLER, { amount: '20' });
+    const offered = async () => [
+      (await own.accounts())[0]!.hasPendingDecision,
+      (await office.get(`/owner-decisions?platformStationId=${own.platformStationId}`)).items.at(-1)!
+        .hasPendingDecision,
+      ...(await own.options()).map((option) => option.split(' ')[0]),
+    ];
+    const { body: undo } = await office.post('Lin', `/owner-decisions/${id}/undo`);
+    expect(await offered()).to.deep.equal([true, true, 'WAIT']);
+    await office.judge('reject', [undo.id]);
+    expect(await offered()).to.deep.equal([false, false, 'PAY', 'GIVEN_UP', 'WAIT']);
+  });
+
   it('OWE-19 an undone decision and its undo add up to nothing, in the list and in its export', async () => {
     const own = await office.addHome();
     await own.receive(proposing(0, 0, 0, 0));

@@ -173,11 +173,13 @@ function ChoicesOfOne({ account, reason, month, ...chosen }: OneProps) {
   return (
     <Loaded query={query}>
       {({ accounts, isFilling }) => {
-        const choices = accounts
-          .filter(({ ownerId }) => ownerId === (account.ownerId ?? ownerId))
-          .flatMap(({ ownerId, options }) => options.filter(isOffered).map((one) => ({ ...one, ownerId })));
+        const own = accounts.filter(({ ownerId }) => ownerId === (account.ownerId ?? ownerId));
+        const choices = own.flatMap(({ ownerId, options }) =>
+          options.filter(isOffered).map((one) => ({ ...one, ownerId })),
+        );
         if (isFilling) return <Alert type="info" showIcon title={words.filling} />;
-        const owner = accounts.find(({ ownerId }) => ownerId === (account.ownerId ?? ownerId));
+        const [owner] = own;
+        const isWaiting = own.some((one) => one.hasPendingDecision);
         const entersBill = chosen.value?.kind === 'PAY' && chosen.value.partReason === 'NO_BILL';
         const advance = owner?.parts.find((item) => item.reason === 'ADVANCE');
         const writtenOff = decided.filter(
@@ -189,7 +191,8 @@ function ChoicesOfOne({ account, reason, month, ...chosen }: OneProps) {
         );
         return (
           <>
-            <Choices choices={choices} {...chosen} />
+            {isWaiting ? <Alert type="info" showIcon title={words.otherWaits} /> : null}
+            {isWaiting && choices.length === 0 ? null : <Choices choices={choices} {...chosen} />}
             <OwnerWarnings
               warnings={
                 choices.find((one) => chosen.value && keyOf(one) === keyOf(chosen.value))?.warnings ?? []

@@ -50,9 +50,9 @@ function Account({
   account: StationOwnerAccount;
   platformStationId: string;
 }) {
-  const { decisions: words } = useTexts();
+  const { decisions: words, ownerBalances } = useTexts();
   const formats = useFormats();
-  const { ownerId, householdName, balance, lastPayment, options } = account;
+  const { ownerId, householdName, balance, lastPayment, options, hasPendingDecision } = account;
   // `lastPayment` has the amount of one bill, but the owner knows the amount of the transfer (BAL-2).
   const transfers = useQuery(showRoofOptions({ path: { id: platformStationId } })).data?.transfers;
   const dayOf = ({ time }: { time: string | null }) => time && formats.day(time);
@@ -81,7 +81,8 @@ function Account({
             <span className="soft">{dayOf(transfer)}</span>
           </span>
         )}
-        {options.length === 0 ? null : (
+        {hasPendingDecision ? <StateTag tone="warn">{ownerBalances.pending}</StateTag> : null}
+        {hasPendingDecision || options.length === 0 ? null : (
           <DecideButton
             accounts={[{ platformStationId, ownerId, householdName }]}
             reason={null}
@@ -89,7 +90,7 @@ function Account({
           />
         )}
         {/* Money that comes back settles a debt first, which has its own button. */}
-        {lastPayment === null || account.parts.some(isDebt) ? null : (
+        {hasPendingDecision || lastPayment === null || account.parts.some(isDebt) ? null : (
           <ReturnedMoney {...{ platformStationId, ownerId, householdName }} />
         )}
       </Flex>

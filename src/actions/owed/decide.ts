@@ -11,6 +11,7 @@ import { addMonths } from '../../domain/month.ts';
 import { calculateAccounts } from '../../domain/owed/accounts.ts';
 import {
   type DecisionRequest,
+  OTHER_WAITS,
   type Plan,
   planDecision,
   planUndoing,
@@ -377,13 +378,6 @@ const UNTIL_MONTH_OUT_OF_RANGE: Refusal = {
   message: {
     en: `Choose a future month, at most ${WAIT_MONTHS_MAX} months ahead.`,
     zh: `请选择本月之后、${WAIT_MONTHS_MAX} 个月以内的月份。`,
-  },
-};
-const OTHER_WAITS: Refusal = {
-  code: 'OTHER_DECISION_WAITS',
-  message: {
-    en: 'Another decision about this owner is awaiting approval. Approve or reject it first.',
-    zh: '该户主已有一项处理待批准，请先批准或驳回。',
   },
 };
 const NOT_APPROVED: Refusal = {

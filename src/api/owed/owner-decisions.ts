@@ -36,6 +36,11 @@ import { acceptedOwnerWarnings, ownerWarnings, warningsIn } from './warnings.ts'
 const AT_ONCE_MAX = 500;
 const maskedReason = fields.reason.overwrite(maskCardNumbers);
 
+export const hasPendingDecision = z.boolean().meta({
+  description:
+    'A request about this owner awaits approval. Until it is decided, only a postponement can be requested or undone.',
+});
+
 export const effectFields = {
   parts: z
     .array(
@@ -90,6 +95,7 @@ const decision = namedSchema(
     undoesDecisionId: id.nullable().meta({
       description: 'Set if this decision undoes an earlier decision: the id of the earlier decision.',
     }),
+    hasPendingDecision,
     reason: text,
     status: z.enum(SETTLEMENT_STATUSES),
     requestedBy: text,
@@ -107,6 +113,7 @@ async function readDecisions(db: Db, ids: readonly string[], language: Language)
   return decisions.map((one) => ({
     ...one,
     amountInForce: amountInForceOf(one),
+    hasPendingDecision: Number(one.hasPendingDecision) === 1,
     warnings: warningsIn(language, warningsOf.get(one.id) ?? []),
     ...effectsOf(one, language),
     createTime: isoInstant(one.createTime),

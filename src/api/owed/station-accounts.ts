@@ -9,13 +9,14 @@ import { billOf } from '../../domain/owed/roof-books.ts';
 import { listDecisionWarnings } from '../../domain/owed/warnings.ts';
 import { hasAgreedWorth } from '../../domain/payments/overpayments/overpayment.ts';
 import { readCurrentMonth } from '../../store/clock.ts';
+import { listDecisionsAt } from '../../store/owed/decisions.ts';
 import { readRoofs } from '../../store/owed/roofs.ts';
 import { readAccountsState } from '../../store/owed/stale-stations.ts';
 import { loadStations } from '../../store/stations/station-lists.ts';
 import { id, instant, money, month, namedSchema, text } from '../fields.ts';
 import { show } from '../route.ts';
 import { notFound } from '../stations/stations.ts';
-import { effectFields, effectsOf } from './owner-decisions.ts';
+import { effectFields, effectsOf, hasPendingDecision } from './owner-decisions.ts';
 import { ownerWarnings, warningsIn } from './warnings.ts';
 
 const openItem = z.strictObject({
@@ -68,6 +69,7 @@ const account = namedSchema(
     }),
     parts: z.array(openItem).meta({ description: 'Oldest first.' }),
     lastPayment: z.strictObject({ time: instant.nullable(), amount: money }).nullable(),
+    hasPendingDecision,
     options: z
       .array(option)
       .meta({ description: 'The decisions that a clerk can currently request for this account.' }),
@@ -96,6 +98,9 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
     const currentMonth = await readCurrentMonth(store);
     const { isFilling } = await readAccountsState(store);
     if (books === undefined) return { currentMonth, isFilling, accounts: [] };
+    const waitingOwners = new Set(
+      (await listDecisionsAt(store, [path.id], ['PENDING'])).map((one) => one.ownerId),
+    );
     const accounts = calculateAccounts(books).accounts.map((one) => ({
       ownerId: one.ownerId,
       householdName: one.householdName,
@@ -123,12 +128,15 @@ export const showStationAccounts = show('GET /own-stations/{id}/accounts', {
         },
       ),
       lastPayment: one.lastPayment,
-      options: (isFilling ? [] : listOptions(books, one, currentMonth)).map((possible) => ({
-        ...possible,
-        allowedAmounts: listAllowedAmounts(books, possible),
-        ...effectsOf(possible, language),
-        warnings: warningsIn(language, listDecisionWarnings(books, { ...possible, ownerId: one.ownerId })),
-      })),
+      hasPendingDecision: waitingOwners.has(one.ownerId),
+      options: (isFilling ? [] : listOptions(books, one, currentMonth))
+        .filter(({ kind }) => kind === 'WAIT' || !waitingOwners.has(one.ownerId))
+        .map((possible) => ({
+          ...possible,
+          allowedAmounts: listAllowedAmounts(books, possible),
+          ...effectsOf(possible, language),
+          warnings: warningsIn(language, listDecisionWarnings(books, { ...possible, ownerId: one.ownerId })),
+        })),
     }));
     return { currentMonth, isFilling, accounts };
   },

@@ -480,3 +480,8 @@ const LATER_DECISION = refusal(
   'A later decision has changed the same bill. Undo the later decision first.',
   '之后的另一项处理更改了同一张账单，请先撤销该项处理。',
 );
+export const OTHER_WAITS = refusal(
+  'OTHER_DECISION_WAITS',
+  'Another decision about this owner is awaiting approval. Approve or reject it first.',
+  '该户主已有一项处理待批准，请先批准或驳回。',
+);

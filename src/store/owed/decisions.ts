@@ -25,6 +25,7 @@ const bill = alias(PartnerBill, 'b');
 const decision = alias(OwnerDecision, 'd');
 const item = alias(StationSelectionItem, 'item');
 const mapping = alias(StationMappingTable, 'm');
+const pending = alias(OwnerDecision, 'pending');
 const station = outerAlias(PropStation, 's');
 
 const DECISION = sql`${pick(decision, 'id', 'platformStationId', 'ownerId', 'householdName', 'kind', 'amount', 'partReason')},
@@ -46,7 +47,10 @@ export async function listNamedDecisions(db: Db, ids: readonly string[]) {
   return db.many(
     sql`SELECT ${DECISION}, ${station.stationNo.as('platformStationNo')},
                (SELECT MAX(${mapping.id}) FROM ${mapping}
-                 WHERE ${mapping.platformStationId} = ${decision.platformStationId}) ${AS.textOrNull('stationId')}
+                 WHERE ${mapping.platformStationId} = ${decision.platformStationId}) ${AS.textOrNull('stationId')},
+               EXISTS (SELECT 1 FROM ${pending.by('idx_owner_decision_station')}
+                        WHERE ${pending.platformStationId} = ${decision.platformStationId} AND ${is(pending.status, 'PENDING')}
+                          AND ${pending.ownerId} = ${decision.ownerId}) ${AS.numeric('hasPendingDecision')}
           FROM ${decision.by('PRIMARY')} LEFT JOIN ${station} ON ${station.id} = ${decision.platformStationId}
          WHERE ${decision.id} IN (${ids}) ORDER BY ${decision.id} DESC`,
   );

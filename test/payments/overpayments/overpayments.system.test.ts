@@ -501,6 +501,8 @@ describe('overpayments', () => {
     const [offset, writeOff] = [await settle('OFFSET', '100.00'), await settle('WRITTEN_OFF', '4900.00')];
     for (const id of [offset, writeOff]) {
       const undoing = (await undo(id)).body.id;
+      const { items } = (await world.plane.ask('GET', '/overpayment-settlements')).body;
+      expect(items.filter((one) => one.hasPendingUndo).map((one) => one.id)).to.deep.equal([id]);
       expect(await approve(undoing, {}, 'Lin')).to.equal('SECOND_PERSON_REQUIRED');
       expect(await approve(undoing)).to.equal(200);
       for (const again of [id, undoing])

@@ -177,10 +177,15 @@ function KindText({ decision: { kind, undoesDecisionId } }: { decision: Decision
   return undoesDecisionId === null ? words.kinds[kind] : overpayments.undoing(words.kinds[kind]);
 }
 
-function Undo({ decision: { id, kind, status, undoesDecisionId } }: { decision: Decision }) {
+function Undo({
+  decision: { id, kind, status, undoesDecisionId, hasPendingDecision },
+}: {
+  decision: Decision;
+}) {
   const { decisions: words, overpayments: common } = useTexts();
   if (status !== 'APPROVED' || undoesDecisionId !== null) return null;
   const isAtOnce = kind === 'WAIT';
+  if (hasPendingDecision && !isAtOnce) return null;
   return (
     <ActionButton
       role="clerk"

@@ -1,5 +1,6 @@
 /** Texts for owners' accounts and the decisions about them. */
 import { DECISION_KIND_WORDS, OWED_REASON_WORDS } from '../../../../src/domain/owed/owed-words.ts';
+import { OTHER_WAITS } from '../../../../src/domain/owed/plan-decision.ts';
 import type { Language } from '../../../../src/domain/text.ts';
 import { wordsIn } from '../../../../src/domain/words.ts';
 import type { Say } from '../../texts/say.ts';
@@ -45,6 +46,7 @@ export const decisions = (t: Say, language: Language) => ({
     'No decision is available at the moment. Decisions do not apply to rent that is not due, is not verified or is in a payment order. For an overpaid or rejected bill, use the button next to that bill on the household’s page.',
     '目前没有适用的处理。多付或不合格的账单，请在农户页面用其旁边的按钮处理。',
   ),
+  otherWaits: OTHER_WAITS.message[language],
   kind: t('Decision', '处理方式'),
   kinds: wordsIn(language, DECISION_KIND_WORDS),
   warned: t('Check these requests, and withdraw any that is wrong', '请检查以下申请，如有误请撤销申请'),

@@ -35,6 +35,7 @@ export function SettlementActions({ settlement }: { settlement: Settlement }) {
   const kindOf = useKindText();
   const { id, status, requestedBy } = settlement;
   const isOwn = isSamePerson(useMe()?.name ?? '', requestedBy);
+  if (settlement.hasPendingUndo) return null;
   if (status === 'APPROVED' && settlement.undoesSettlementId === null)
     return (
       <ActionButton

@@ -98,6 +98,7 @@ const settlement = namedSchema(
     undoesSettlementId: id.nullable().meta({
       description: 'Set if this settlement reverses an earlier settlement: the id of the earlier settlement.',
     }),
+    hasPendingUndo: z.boolean().meta({ description: 'A request to undo this settlement awaits approval.' }),
     warnings: warnings.meta({
       description: 'The warnings at the time of the request or, once approved, at the time of the approval.',
     }),

@@ -126,13 +126,17 @@ async function listWhere(db: Db, condition: Statement) {
     sql`SELECT ${pick(settlement, 'id', 'partnerOrgId', 'platformStationId', 'partnerBillId', 'billYearMonth')},
                ${pick(settlement, 'kind', 'amount', 'offsetMonth', 'undoesSettlementId', 'warnings', 'reason')},
                ${pick(settlement, 'status', 'requestedBy', 'createTime', 'decidedBy', 'decidedTime')},
-               ${pick(settlement, 'decisionReason')}, ${stationNamesIn(settlement.billYearMonth)}
+               ${pick(settlement, 'decisionReason')}, ${stationNamesIn(settlement.billYearMonth)},
+               EXISTS (SELECT 1 FROM ${pending.by('idx_settlement_station')}
+                        WHERE ${pending.platformStationId} = ${settlement.platformStationId} AND ${is(pending.status, 'PENDING')}
+                          AND ${pending.undoesSettlementId} = ${settlement.id}) ${AS.numeric('hasPendingUndo')}
           FROM ${settlement} ${joinByPlatformStation(settlement.partnerOrgId, settlement.platformStationId)}
          WHERE ${condition} ORDER BY ${settlement.id} DESC`,
   );
   return rows.map((row) => ({
     ...row,
     amountInForce: amountInForceOf(row),
+    hasPendingUndo: Number(row.hasPendingUndo) === 1,
     createTime: isoInstant(row.createTime),
     decidedTime: instantOrNull(row.decidedTime),
   }));
