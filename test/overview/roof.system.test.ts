@@ -112,6 +112,34 @@ describe('a roof', () => {
       expect((await world.plane.ask('GET', `/own-stations/${id}/overview`)).status).to.equal(404);
   });
 
+  const monthsOf = async (house: Household) =>
+    (
+      await world.plane.ask(
+        'GET',
+        `/stations/${(await roofOf(house)).periods[0]!.stationId}/months?to=${monthOf(4)}`,
+      )
+    ).body;
+
+  it('ROF-7 after the lease’s end, a bill is awaited only for a month with our bill', async () => {
+    const house = await makeHousehold(world, {});
+    const plan = {
+      rows: [{ firstDay: '2025-01-01', lastDay: '2025-02-15', unit: 'MONTH', price: '100' }],
+      billFromMonth: monthOf(1),
+      reason: 'Lease',
+    };
+    await ask(world, `/own-stations/${house.mapping.platformStationId}/rent-plan`, plan);
+    await house.setOurRents({ 4: 100 });
+    const { months } = await monthsOf(house);
+    expect(
+      months.slice(0, 3).map(({ state, outcome }) => [state, outcome.code, outcome.actor]),
+    ).to.deep.equal([
+      ['NO_BILL', 'NOT_SENT', 'PARTNER'],
+      [null, 'NOT_EXPECTED', 'NOBODY'],
+      ['NO_BILL', 'NOT_SENT', 'PARTNER'],
+    ]);
+    expect(months[1]!.outcome.parameters).to.deep.equal({ month: monthOf(2) });
+  });
+
   it('ROF-2 returns are transfers, a partial one with its part; reversed and failed payments are none', async () => {
     const house = await makeHousehold(world, {});
     await house.receive({ 1: [100, null], 2: [100, null], 3: [100, null] });

@@ -51,7 +51,9 @@ const outcome = namedSchema(
           differenceStatus: differenceStatus.optional(),
           difference: money.optional(),
           stage: stageName.optional(),
-          month: month.optional().meta({ description: 'The last month that was sent.' }),
+          month: month.optional().meta({
+            description: 'The last month that was sent. With NOT_EXPECTED: the last month of the lease.',
+          }),
         })
         .meta({ description: 'Values for the sentence; which are present depends on the code.' }),
     })

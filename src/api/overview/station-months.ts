@@ -253,7 +253,7 @@ type Bill = StationRecords['partnerBills'][number];
 
 /** Puts the records of one month into the form that `outcomeOf` needs. */
 function factsOf(
-  { station, records, currentMonth, pausedStages }: StationContext,
+  { station, records, plan, currentMonth, pausedStages }: StationContext,
   month: string,
   ofMonth: Pick<MonthFacts, 'expected' | 'proposalCheck' | 'pushes' | 'payments' | 'settlements'> & {
     readonly earlierPayments: StationRecords['earlierPayments'];
@@ -266,8 +266,14 @@ function factsOf(
   },
 ): MonthFacts {
   const { bill } = ofMonth;
+  // As in the list of missing bills (COV-5).
+  const endMonth = plan?.rows.at(-1)?.lastDay.slice(0, 7);
+  const isLeaseOver =
+    (endMonth ?? month) < month &&
+    !records.platformBills.some(({ billYearMonth }) => billYearMonth === month);
   return {
     ...ofMonth,
+    leaseEndMonth: isLeaseOver ? endMonth : undefined,
     month,
     currentMonth,
     pausedStages,

@@ -21,7 +21,7 @@ export const OUTCOME_CODES = [
   'NOT_SENT',
   /** There is no bill, but the month has not ended. */
   'NOT_DUE_YET',
-  /** There is no bill, and the station's mapping does not include the month. */
+  /** There is no bill, and the station's mapping does not include the month, or its lease has ended. */
   'NOT_EXPECTED',
   /** The bank has sent the payment back. */
   'PAYMENT_RETURNED',

@@ -43,6 +43,8 @@ export interface MonthFacts {
   readonly currentMonth: string;
   /** Whether the station's mapping is active in the month. */
   readonly expected: boolean;
+  /** Set if the rent plan has ended before the month, and we have no bill for the month: the plan's last month. */
+  readonly leaseEndMonth?: string | undefined;
   /** Whether the station is mapped to a platform station. */
   readonly mapped: boolean;
   readonly partnerName: string;
@@ -139,10 +141,11 @@ export function outcomeOf(facts: MonthFacts): MonthOutcome {
 
 /** A month without a bill has no state if none is expected. An earlier payment may have paid it all the same. */
 export function stateOfMonth(facts: MonthFacts): { state: BillState | null; obstacles: ObstacleCode[] } {
-  const { bill, expected, pushes } = facts;
+  const { bill, pushes } = facts;
   if (bill !== null) return { state: stateOf(bill.obstacles[0]), obstacles: [...bill.obstacles] };
   if (outcomeIfPaid(facts) !== null) return { state: 'DONE', obstacles: ['PAID'] };
-  return { state: expected || pushes.length > 0 ? 'NO_BILL' : null, obstacles: [] };
+  const isAwaited = facts.expected && facts.leaseEndMonth === undefined;
+  return { state: isAwaited || pushes.length > 0 ? 'NO_BILL' : null, obstacles: [] };
 }
 
 function outstandingOfMonthBill(bill: MonthBill): Amount {
@@ -239,6 +242,8 @@ function outcomeInProgress({ partnerPaused, pausedStages }: MonthFacts, latest: 
 
 function outcomeWithoutBill(facts: MonthFacts): MonthOutcome {
   if (!facts.expected) return outcome('NOT_EXPECTED', 'NOBODY');
+  if (facts.leaseEndMonth !== undefined)
+    return outcome('NOT_EXPECTED', 'NOBODY', { month: facts.leaseEndMonth });
   if (facts.month >= facts.currentMonth) return outcome('NOT_DUE_YET', 'NOBODY');
   const { partnerName, lastMonth } = facts;
   return outcome('NOT_SENT', 'PARTNER', { partnerName, month: lastMonth ?? undefined });

@@ -373,8 +373,11 @@ export function outcomes(
       () => '账期尚未结束',
     ),
     NOT_EXPECTED: t(
-      () => 'the station was not active in this month',
-      () => '该账期电站未启用',
+      (p) =>
+        p.month === undefined
+          ? 'the station was not active in this month'
+          : `the lease ended in ${p.month}, so no bill is expected`,
+      (p) => (p.month === undefined ? '该账期电站未启用' : `租期已于${p.month}结束，不再有账单`),
     ),
   };
 }
