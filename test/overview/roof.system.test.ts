@@ -140,6 +140,23 @@ describe('a roof', () => {
     expect(months[1]!.outcome.parameters).to.deep.equal({ month: monthOf(2) });
   });
 
+  it('ROF-8 after a change of our bill, the old amount is marked until the new one is there', async () => {
+    const [house, other] = [await makeHousehold(world, {}), await makeHousehold(world, {})];
+    await house.receive({ 4: [100, null] });
+    const shown = async () => {
+      const { isRecalculating, months } = await monthsOf(house);
+      return [isRecalculating, months[0]!.difference!.status];
+    };
+    expect(await shown()).to.deep.equal([false, 'MATCHED']);
+    const { partnerOrgId, mapping } = house;
+    const bill = { platformStationId: mapping.platformStationId, billYearMonth: monthOf(4), rent: '80.00' };
+    await ask(world, '/platform-bills', { partnerOrgId, bills: [bill] });
+    expect(await shown()).to.deep.equal([true, 'MATCHED']);
+    expect((await monthsOf(other)).isRecalculating).to.equal(false);
+    await house.drain();
+    expect(await shown()).to.deep.equal([false, 'MISMATCHED']);
+  });
+
   it('ROF-2 returns are transfers, a partial one with its part; reversed and failed payments are none', async () => {
     const house = await makeHousehold(world, {});
     await house.receive({ 1: [100, null], 2: [100, null], 3: [100, null] });

@@ -33,6 +33,7 @@ import { WaitingBills } from '../stations/waiting-bills.tsx';
 import { BILL_STAGES, PauseNotice } from '../tasks/pause-notice.tsx';
 import type { OutcomeCode } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { Months } from './station/months.tsx';
 import { Periods } from './station/periods.tsx';
 import { Transfers } from './station/transfers.tsx';
@@ -42,8 +43,10 @@ type Station = StationMonths['station'];
 /** Months with these outcomes can be retried once the mapping is complete or the fault is repaired. */
 const RETRIABLE: readonly OutcomeCode[] = ['MAPPING_INCOMPLETE', 'PROCESSING_FAILED'];
 
+const WHILE_RECALCULATING_REFRESH_MS = 1_000;
+
 export function StationPage() {
-  const { station: words, paymentList } = useTexts();
+  const { station: words, paymentList, today } = useTexts();
   const { stationId = '' } = useParams();
   const [filters] = useFilters(['to']);
   const linkedMonth = useLocation().hash.slice(1);
@@ -53,6 +56,7 @@ export function StationPage() {
     ...showStationMonthsOptions({ path: { stationId }, query: listFilters }),
     // The page stays while other months are loaded, so that the button keeps the focus.
     placeholderData: (shown) => (shown?.station.stationId === stationId ? shown : undefined),
+    refetchInterval: ({ state }) => state.data?.isRecalculating === true && WHILE_RECALCULATING_REFRESH_MS,
   });
   const station = query.data?.station;
   const hasFailed = query.data?.months.some(({ outcome }) => RETRIABLE.includes(outcome.code)) ?? false;
@@ -61,7 +65,10 @@ export function StationPage() {
       title={station === undefined ? words.title : (station.householdName ?? station.partnerStationNo)}
       about={
         station &&
-        (station.platformStationNo === null ? words.noPlatform : words.platform(station.platformStationNo))
+        [
+          station.platformStationNo === null ? words.noPlatform : words.platform(station.platformStationNo),
+          ...(query.data!.isRecalculating ? [today.recalculating] : []),
+        ].join(' · ')
       }
       actions={
         station && (
@@ -93,6 +100,8 @@ function Parts({ answer }: { answer: StationMonths }) {
   const { stationId, platformStationId } = station;
   const isMapped = platformStationId !== null;
   const roof = useQuery({ ...showRoofOptions({ path: { id: platformStationId ?? '' } }), enabled: isMapped });
+  // The accounts and the other partners' months change with the same work.
+  useReloadOnChange(String(answer.isRecalculating));
   const months = <Months answer={answer} roof={roof.data} />;
   return (
     <>

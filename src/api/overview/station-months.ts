@@ -34,6 +34,7 @@ import { shownApprovalOf } from '../../store/ledger/verdict-marks.ts';
 import { findStation, readStationMonths, type ShownStation } from '../../store/overview/station-months.ts';
 import { listPlans, type StoredPlan } from '../../store/rent-plans/rent-plans.ts';
 import { cycleOf } from '../../store/stations/named.ts';
+import { hasTasksOfPartner } from '../../store/tasks/busy-workers.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import { id, instant, month, namedSchema, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
@@ -45,6 +46,15 @@ import { stationMonth } from './station-month-schema.ts';
 const MONTHS_SHOWN = 12;
 /** How far the months reach beyond the latest bill: usually to the month that is due, and the current month. */
 const MONTHS_AFTER_LATEST_BILL = 2;
+
+/** The stages that change what a month shows. */
+const CHANGING_STAGES = [
+  'bill-station',
+  'income-diff',
+  'account-shard',
+  'account-full',
+  'lock-release',
+] as const;
 
 const station = namedSchema(
   'Station',
@@ -83,6 +93,10 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     z.strictObject({
       station,
       asOf: instant,
+      isRecalculating: z.boolean().meta({
+        description:
+          'Background work for the station’s partner or rent plan is under way, so the amounts may still change.',
+      }),
       firstMonth: month.meta({
         description: 'The first month of our station with any partner, or with a bill or payment.',
       }),
@@ -104,12 +118,16 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
       including === null || defaultMonths.includes(including)
         ? defaultMonths
         : monthsUpTo(including, MONTHS_SHOWN);
+    const { platformStationId } = station;
+    // These are read first, in the order of the work: work that ends meanwhile must lead to another request.
+    const [plan] = (await listPlans(db, platformStationId === null ? [] : [platformStationId])).values();
+    const isRecalculating =
+      (plan?.dueMonth != null && plan.dueMonth <= currentMonth) ||
+      (await hasTasksOfPartner(db, station.partnerOrgId, CHANGING_STAGES));
     const records = await readStationMonths(db, station, months);
     const checks = await readProposalChecks(db, records.partnerBills);
-    const { platformStationId } = station;
     const sources =
       platformStationId === null ? null : await readPassbook(db, platformStationId, currentMonth);
-    const [plan] = (await listPlans(db, platformStationId === null ? [] : [platformStationId])).values();
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
@@ -123,6 +141,7 @@ export const showStationMonths = show('GET /stations/{stationId}/months', {
     return {
       station: withAbsentMonths(shown),
       asOf: new Date(nowMs).toISOString(),
+      isRecalculating,
       firstMonth: firstMonthOf(station, sources),
       lastMonth,
       months: months.map((month) =>

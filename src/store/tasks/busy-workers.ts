@@ -26,3 +26,19 @@ export async function hasUnfinishedTasks(db: Db, stage: StageName): Promise<bool
   );
   return Number(found) === 1;
 }
+
+/** Whether a task of the partner waits or runs at one of these stages. */
+export async function hasTasksOfPartner(
+  db: Db,
+  partnerOrgId: string,
+  stages: readonly StageName[],
+): Promise<boolean> {
+  const { found } = await db.one(
+    sql`SELECT (EXISTS (SELECT 1 FROM ${task.by('idx_task_claim')}
+                         WHERE ${task.claimable} = 1 AND ${task.stage} IN (${stages}) AND ${task.partnerOrgId} = ${partnerOrgId})
+            OR EXISTS (SELECT 1 FROM ${slot.by('PRIMARY')}
+                        WHERE ${slot.stage} IN (${stages}) AND ${slot.partnerOrgId} = ${partnerOrgId} AND ${slot.holder} IS NOT NULL))
+           ${AS.numeric('found')}`,
+  );
+  return Number(found) === 1;
+}

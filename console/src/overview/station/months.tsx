@@ -14,7 +14,7 @@ import { Paging } from './paging.tsx';
  * @param roof undefined while it is loaded, or if the mapping has no platform station
  */
 export function Months({ answer, roof }: { answer: StationMonths; roof: Roof | undefined }) {
-  const { passbook: words } = useTexts();
+  const { passbook: words, today } = useTexts();
   const formats = useFormats();
   const stationIds = new Set(roof?.periods.map(({ stationId }) => stationId));
   stationIds.delete(answer.station.stationId);
@@ -29,6 +29,7 @@ export function Months({ answer, roof }: { answer: StationMonths; roof: Roof | u
   return (
     <Flex vertical gap={14}>
       {failed === undefined ? null : <LoadingFailed error={failed.error} retry={() => failed.refetch()} />}
+      {answer.isRecalculating ? <div className="soft">{today.recalculating}</div> : null}
       <div className="months" aria-busy={others.some(({ isPending }) => isPending)}>
         {to < answer.firstMonth ? (
           <Empty
