@@ -152,6 +152,32 @@ describe('the steps of the month', function () {
     expect(await figures()).to.equal('ORDER 2310.00, due , forecast 0.00');
   });
 
+  it('INB-4 ROF-2 ROF-8 Today shows a withdrawn batch beside one at the bank, and the household’s page follows its failure', async () => {
+    const { company } = first;
+    await company.saveTemplate({ transfersMax: 1 });
+    const order = await company.approveOrder();
+    await order.makeList();
+    const transfers = transfersOf((await order.download()).bytes);
+    await office.post('Wang', `${order.path}/batches/2/withdraw`);
+    const page = await openToday();
+    await page.getByRole('listitem', { name: '银行结果' }).getByText('¥330.00').waitFor();
+    await page.getByRole('listitem').filter({ hasText: '处理已撤销的批次' }).getByText('¥330.00').waitFor();
+
+    await office.upload(
+      transfers.map((one) => ({ ...one, result: '失败' })),
+      order,
+    );
+    await page.goto(`/console/own-stations/${company.stations[0]}`);
+    const notice = page.getByText('正在重新计算…').first();
+    await notice.waitFor();
+    await company.drain();
+    await notice.waitFor({ state: 'hidden' });
+    await page.getByRole('tab', { name: '银行转账' }).click();
+    await page.getByRole('listitem').filter({ hasText: '¥330.00 转账失败' }).waitFor();
+    await settle(page);
+    expect(await findAccessibilityProblems(page)).to.deep.equal([]);
+  });
+
   it('INB-4 INB-7 a rejected order waits in the step of the order', async () => {
     const { orderId, versionId: paymentOrderVersionId } = await submitAll(office.world, first.company.roofs);
     await first.company.drain();

@@ -168,7 +168,7 @@ describe('a roof', () => {
       reversedEventId: 'mistaken',
       paidTime: paid('').paidTime,
     });
-    await house.report(await house.order(1), { outcome: 'FAILED' });
+    await house.report(await house.order(1), { outcome: 'FAILED', reason: '账户已销户' });
     for (const [month, amount] of [
       [2, '100.00'],
       [3, '30.00'],
@@ -203,6 +203,10 @@ describe('a roof', () => {
       years: [{ ownerId: '0', year: '2025', sent: '240.00', cameBack: '130.00', amount: '110.00' }],
       openResults: 0,
     });
+    const { failedTransfers } = await roofOf(house);
+    expect(
+      failedTransfers.map(({ months, amount, reason }) => `${months} ${amount} ${reason}`),
+    ).to.deep.equal(['2025-01 100.00 账户已销户']);
   });
 
   it('ROF-2 ROF-3 a payment keeps name, company, reference and account, and the seller refunds after the sale', async () => {

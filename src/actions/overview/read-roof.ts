@@ -1,10 +1,11 @@
 /** Reads one of our stations across its partners and owners. It reads only this station's rows (ROF-1 to ROF-3). */
 
 import { type Owner, periodsOf } from '../../domain/overview/roof-periods.ts';
-import { totalsByYear } from '../../domain/overview/transfers.ts';
+import { joinMonths, totalsByYear, yearOf } from '../../domain/overview/transfers.ts';
+import { presentOwnerOf } from '../../domain/owed/recipient.ts';
 import { renumberingsOf } from '../../domain/stations/station-numbers.ts';
 import type { Db } from '../../store/db.ts';
-import { countOpenResults } from '../../store/overview/transfers.ts';
+import { countOpenResults, listFailuresWithoutEntry } from '../../store/overview/transfers.ts';
 import type { NamedMapping } from '../../store/stations/named.ts';
 import { listNumberChanges } from '../../store/stations/number-changes.ts';
 import { listCompanyChanges } from '../../store/stations/periods.ts';
@@ -27,10 +28,24 @@ export async function readRoof(db: Db, platformStationId: string) {
     owners,
     periods: periods.sort((one, other) => one.fromMonth.localeCompare(other.fromMonth)),
     transfers,
+    failedTransfers: await readFailedTransfers(db, platformStationId, owners),
     offsets,
     years: totalsByYear(transfers),
     openResults: await countOpenResults(db, platformStationId),
   };
+}
+
+async function readFailedTransfers(db: Db, platformStationId: string, owners: readonly Owner[]) {
+  const ofMonths = (await listFailuresWithoutEntry(db, platformStationId)).map((one) => ({
+    ...one,
+    kind: 'FAILED',
+    coveredMonths: [],
+    ownerId: presentOwnerOf(owners, { ...one, month: one.billYearMonth }),
+  }));
+  return joinMonths(ofMonths).map(({ kind, coveredMonths, householdName, billYearMonth, ...one }) => ({
+    ...one,
+    year: yearOf(one.time, billYearMonth),
+  }));
 }
 
 async function readPeriods(

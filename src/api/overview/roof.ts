@@ -63,6 +63,18 @@ const transfer = namedSchema(
   }),
 );
 
+const failedTransfer = z.strictObject({
+  time: instant,
+  year: text.meta({ description: 'The year in Shanghai in which the transfer failed.' }),
+  amount: money,
+  months: z.array(month).meta({ description: 'The months of its bills.' }),
+  reason: text.nullable().meta({ description: 'The reason that the bank gave.' }),
+  ownerId,
+  paymentOrderId: id,
+  orderNo: text.nullable(),
+  reference: text.nullable().meta({ description: 'Null if there was no payment list.' }),
+});
+
 const offset = z.strictObject({
   id,
   time: instant,
@@ -96,6 +108,9 @@ export const showRoof = show('GET /own-stations/{id}/overview', {
       owners: z.array(owner).meta({ description: 'Oldest first, and at least one.' }),
       periods: z.array(period).meta({ description: 'Oldest first. Empty if the station has no mapping.' }),
       transfers: z.array(transfer).meta({ description: 'Oldest first.' }),
+      failedTransfers: z
+        .array(failedTransfer)
+        .meta({ description: 'Oldest first. They have paid nothing, and count in no total.' }),
       offsets: z.array(offset).meta({ description: 'An offset moves no money, and counts in no total.' }),
       years: z.array(total).meta({ description: 'Oldest first.' }),
       openResults: count.meta({ description: 'Unmatched results. They are not among the transfers yet.' }),

@@ -16,6 +16,7 @@ const bill = alias(OrderBill, 'o');
 const company = outerAlias(PaymentListCompany, 'c');
 const earlier = alias(EarlierPayment, 'e');
 const failure = outerAlias(PaymentFailure, 'x');
+const failed = alias(PaymentFailure, 'x');
 const line = outerAlias(PaymentListLine, 'l');
 const order = outerAlias(PaymentOrderTable, 'p');
 const payee = outerAlias(BankAccount, 'a');
@@ -51,6 +52,26 @@ export async function listEntriesOfOrders(db: Db, stationIds: readonly string[])
     isReturn: returned === 1,
     time: isoInstant(paidTime),
   }));
+}
+
+/** The failures, and the returns of payments that were never booked. Any other return has an entry of the order. */
+export async function listFailuresWithoutEntry(db: Db, platformStationId: string) {
+  const rows = await db.many(
+    sql`SELECT ${pick(failed, 'billYearMonth', 'failedTime', 'reason')}, ${pick(bill, 'amount', 'paymentOrderId')},
+               ${pick(order, 'orderNo')}, ${pick(keptNames, 'ownerId')}, ${referenceOf(line)} ${AS.textOrNull('reference')},
+               COALESCE(${keptNames.householdName}, ${line.householdName}) ${AS.textOrNull('householdName')}
+          FROM ${bill.by('idx_order_bill_station')}
+          STRAIGHT_JOIN ${failed.by('idx_payment_failure_bill')}
+            ON ${failed.partnerBillId} = ${bill.partnerBillId} AND ${failed.orderBillId} = ${bill.id}
+          LEFT JOIN ${order.by('PRIMARY')} ON ${order.id} = ${bill.paymentOrderId}
+          ${joinKeptNames(bill.id)}
+          LEFT JOIN ${line.by('PRIMARY')} ON ${line.orderBillId} = ${bill.id}
+         WHERE ${bill.platformStationId} = ${platformStationId}
+           AND NOT (${failed.returned} = 1 AND EXISTS (SELECT 1 FROM ${payment.by('idx_payment_partner_bill')}
+                 WHERE ${payment.partnerBillId} = ${failed.partnerBillId} AND ${payment.eventId} = ${failed.eventId}))
+         ORDER BY ${failed.failedTime}, ${bill.id}`,
+  );
+  return rows.map(({ failedTime, ...one }) => ({ ...one, time: isoInstant(failedTime) }));
 }
 
 export async function listValidEarlierPayments(db: Db, stationIds: readonly string[]) {

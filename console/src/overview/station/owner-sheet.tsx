@@ -39,6 +39,7 @@ export function OwnerSheet({ roof, owner, year }: { roof: Roof; owner: Owner; ye
     one.ownerId === owner.ownerId && (year === null || one.year === year);
   const totals = roof.years.filter(isShown);
   const transfers = roof.transfers.filter(isShown);
+  const failed = roof.failedTransfers.filter(isShown);
   const offsets = roof.offsets.filter(isShown);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
@@ -89,6 +90,27 @@ export function OwnerSheet({ roof, owner, year }: { roof: Roof; owner: Owner; ye
           </tbody>
         </table>
       )}
+      {failed.length === 0 ? null : (
+        <>
+          <h3>{words.failedTransfers}</h3>
+          <ul>
+            {failed.map((one) => (
+              <li key={`${one.paymentOrderId} ${one.months} ${one.time}`}>
+                {words.failedTransfer(
+                  formats.day(one.time),
+                  formats.money(one.amount),
+                  formats.months(one.months),
+                  one.reason,
+                )}
+                <span className="soft">
+                  {' · '}
+                  <Reference {...one} />
+                </span>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
       {offsets.length === 0 ? null : (
         <>
           <h3>{words.offsets}</h3>
@@ -118,7 +140,7 @@ export function OwnerSheet({ roof, owner, year }: { roof: Roof; owner: Owner; ye
 function TransferRow({ transfer }: { transfer: RoofTransfer }) {
   const { roof: words } = useTexts();
   const formats = useFormats();
-  const { time, householdName, payee, paymentOrderId, reference } = transfer;
+  const { time, householdName, payee } = transfer;
   return (
     <tr>
       <td className="figure">{time === null ? '–' : formats.day(time)}</td>
@@ -139,17 +161,25 @@ function TransferRow({ transfer }: { transfer: RoofTransfer }) {
       </td>
       <td>{transfer.projectCompanyName ?? '–'}</td>
       <td className="figure">
-        {paymentOrderId === null ? (
-          '–'
-        ) : (
-          <Link to={reference === null ? orderPath(paymentOrderId) : transferTrailPath(reference)}>
-            {reference ?? words.order(transfer.orderNo ?? paymentOrderId)}
-          </Link>
-        )}
+        <Reference {...transfer} />
       </td>
       <td>
         <Amount value={transfer.amount} />
       </td>
     </tr>
+  );
+}
+
+function Reference({
+  paymentOrderId,
+  orderNo,
+  reference,
+}: Pick<RoofTransfer, 'paymentOrderId' | 'orderNo' | 'reference'>) {
+  const { roof: words } = useTexts();
+  if (paymentOrderId === null) return '–';
+  return (
+    <Link to={reference === null ? orderPath(paymentOrderId) : transferTrailPath(reference)}>
+      {reference ?? words.order(orderNo ?? paymentOrderId)}
+    </Link>
   );
 }

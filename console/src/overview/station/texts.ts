@@ -441,6 +441,12 @@ export const roof = (t: Say) => ({
   totalOf: (year: string) => t(`Received in ${year}`, `${year}年实收合计`),
   lessReturned: (sent: string, cameBack: string) =>
     t(` (${sent} sent, ${cameBack} returned)`, `（转出 ${sent}，退回 ${cameBack}）`),
+  failedTransfers: t('Failed transfers (not included in the totals)', '失败的转账（不计入合计）'),
+  failedTransfer: (day: string, amount: string, months: string, reason: string | null) =>
+    t(
+      `${day}: the transfer of ${amount} for ${months} failed${reason ? ` (${reason})` : ''}`,
+      `${day}：${months}的 ${amount} 转账失败${reason ? `（${reason}）` : ''}`,
+    ),
   offsets: t('Offsets (not transferred, and not included in the totals)', '抵减（没有转账，不计入合计）'),
   offset: (day: string, amount: string, overpaid: string, against: string) =>
     t(

@@ -29,7 +29,7 @@ export function Transfers({ roof }: { roof: Roof }) {
           action={<Link to={unmatchedResultsPath()}>{unmatched.handle}</Link>}
         />
       )}
-      {roof.years.length === 0 ? (
+      {roof.years.length + roof.failedTransfers.length === 0 ? (
         <Card>
           <Empty description={words.noTransfers} image={Empty.PRESENTED_IMAGE_SIMPLE} />
         </Card>
@@ -45,10 +45,13 @@ function ChosenSheet({ roof }: { roof: Roof }) {
   const monthsOf = useOwnerMonths();
   const [filters, change] = useFilters(['owner', 'year']);
   const ownerWithId = (id: string | undefined) => roof.owners.find(({ ownerId }) => ownerId === id);
-  const owner = ownerWithId(filters.owner) ?? ownerWithId(roof.years.at(-1)!.ownerId)!;
+  const owner =
+    ownerWithId(filters.owner) ?? ownerWithId((roof.years.at(-1) ?? roof.failedTransfers.at(-1)!).ownerId)!;
   const isOwners = ({ ownerId }: { ownerId: string }) => ownerId === owner.ownerId;
   const years = [
-    ...new Set([...roof.years, ...roof.offsets].filter(isOwners).map(({ year }) => year)),
+    ...new Set(
+      [...roof.years, ...roof.offsets, ...roof.failedTransfers].filter(isOwners).map(({ year }) => year),
+    ),
   ].sort();
   const year = [ALL_YEARS, ...years].find((one) => one === filters.year) ?? years.at(-1) ?? ALL_YEARS;
   // Before owners had periods, a sale was recorded by changing the name.
@@ -89,7 +92,7 @@ function ChosenSheet({ roof }: { roof: Roof }) {
         <Alert type="warning" showIcon title={words.otherNames([...otherNames])} />
       )}
       <OwnerSheet roof={roof} owner={owner} year={year === ALL_YEARS ? null : year} />
-      <Card size="small" title={words.years} className="records">
+      <Card size="small" title={words.years} className="records" hidden={roof.years.length === 0}>
         <Table<Total>
           size="small"
           pagination={false}
