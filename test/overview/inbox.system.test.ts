@@ -16,10 +16,10 @@ import { type ControlPlane, startControlPlane } from '../support/api/control-pla
 import { importsOn } from '../support/api/imports.ts';
 import { expectTodayMatchesLists } from '../support/checks/today.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
-import { Differences, PartnerBills } from '../support/database/tables.ts';
+import { Differences, PartnerBills, PushedRows, Pushes, PushMonths } from '../support/database/tables.ts';
 import { makeEngine } from '../support/engine/engine.ts';
-import { type MadeMapping, makeMappings } from '../support/rows/factory.ts';
-import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/rows/varied-month.ts';
+import { changeRow, type MadeMapping, makeMappings } from '../support/rows/factory.ts';
+import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/rows/varied-month.ts';
 
 const counts = alias(MonthCount);
 const locks = alias(BillLock);
@@ -67,9 +67,29 @@ describe('the inbox', () => {
       'NOT_VERIFIED 3 52.00 > BILLS_MISMATCHED 2 7.00 > VERIFICATIONS_LOST 1 16.00',
       'UNQUALIFIED 1 18.00',
       'BILLS_LATE 3 131.00',
-      'PUSHES_WITH_EXCEPTIONS 2 71.00',
+      'PUSHES_WITH_EXCEPTIONS 1 71.00',
     ]);
     await expectTodayMatchesLists(get, MAY);
+  });
+
+  it('INB-10 a push leaves the inbox when a later push has written all its refused bills, in each of its months', async () => {
+    const shown = async () => [
+      (await get('/inbox')).lines.find(({ code }) => code === 'PUSHES_WITH_EXCEPTIONS')?.count ?? 0,
+      (await get('/pushes?needsAttention=true')).items.length,
+    ];
+    const ofPush = (pushId: string) => ({ push_id: pushId });
+    // The refused bill of 7/payable is replaced already, and that of 8/silent is not.
+    expect(await shown()).to.deep.equal([1, 1]);
+    // The stored bill of April is from the push number 2, so it does not replace a row of the third.
+    const pushId = await makeRefusedPush(test.store, '8', 'silent', 5);
+    await changeRow(test.store, Pushes, ofPush(pushId), { accept_no: 3 });
+    for (const table of [PushMonths, PushedRows])
+      await changeRow(test.store, table, ofPush(pushId), { bill_year_month: APRIL });
+    expect(await shown()).to.deep.equal([2, 2]);
+    await test.store.change(sql`UPDATE ${PartnerBills} SET ${PartnerBills.acceptNo} = 4`);
+    expect(await shown()).to.deep.equal([1, 1]);
+    await test.store.change(sql`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3)`);
+    expect(await shown()).to.deep.equal([0, 0]);
   });
 
   it('INB-2 a differing bill that has its verdict is no detail of the bills to verify', async () => {

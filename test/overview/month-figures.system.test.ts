@@ -173,7 +173,7 @@ describe('control: a month with bills in every state', () => {
     expect(linesOf(entries, 'code', 'count', 'amount')).to.have.members([
       'PAYMENTS_FAILED 1 14.00',
       'BILLS_LATE 3 131.00',
-      'PUSHES_WITH_EXCEPTIONS 2 71.00',
+      'PUSHES_WITH_EXCEPTIONS 1 71.00',
       'MAPPINGS_INCOMPLETE 1',
       'BILLS_MISMATCHED 2 7.00', // 7/new differs by 3, 7/changed by -4
       'NOT_VERIFIED 3 52.00',
@@ -258,10 +258,7 @@ describe('control: a month with bills in every state', () => {
     ]);
     expect(items.map((item: Item) => item.refusedPush !== null)).to.deep.equal([false, true, false]);
     const pushes = await get('/pushes?needsAttention=true');
-    expect(linesOf(pushes.items, 'partnerName', 'refusedAmount')).to.deep.equal([
-      'Partner 7 43.00',
-      'Partner 8 71.00',
-    ]);
+    expect(linesOf(pushes.items, 'partnerName', 'refusedAmount')).to.deep.equal(['Partner 8 71.00']);
   });
 
   it('CON-7 ACC-8 a bill shows the order that holds it, but none that has released it', async () => {

@@ -119,7 +119,8 @@ const today = namedSchema(
             description: 'Pushed rows of the month that were refused or failed and have not been replaced.',
           }),
           pushesWithExceptions: count.meta({
-            description: 'Pushes with bills of the month that have rows which were refused or failed.',
+            description:
+              'Pushes with bills of the month that have rows which were refused or failed and have not been replaced.',
           }),
         }),
       ),

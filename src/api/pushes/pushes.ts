@@ -85,7 +85,9 @@ export const listAnyPushesRoute = list('GET /pushes', {
   filters: {
     partnerOrgId: filter.partnerOrgId,
     month: filter.month('Only pushes with bills of this month.'),
-    needsAttention: filter.flag('True: only pushes with rows that were refused or failed.'),
+    needsAttention: filter.flag(
+      'True: only pushes with rows that were refused or failed, and that no later push has replaced.',
+    ),
     code: filter.oneOf(STORED_PUSH_CODES, 'Only pushes whose response had this code.'),
     idempotencyKey: filter.text('Only pushes that were sent under this key.'),
     stationSelection: filter.id('Only pushes with bills of the stations of this selection.'),

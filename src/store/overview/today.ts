@@ -9,29 +9,30 @@ import { type BillGroup, type Bills, type LockedOrFailed, sumOfBills } from '../
 import { Place, placesOf } from '../../domain/pushes/place.ts';
 import type { Db } from '../db.ts';
 import { IncomeDifference } from '../entities/difference.ts';
-import { PartnerAccount, PartnerBill } from '../entities/income.ts';
+import { PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { PaymentFailure } from '../entities/payment-result.ts';
-import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
+import { OpenPush, Push, PushCompletion, PushMonth } from '../entities/push.ts';
 import { hasFailedPayment, isInOrder } from '../ledger/in-order-or-failed.ts';
 import { billedAmountOf, outstandingOf } from '../ledger/worth.ts';
 import { hasFirstObstacle, obstaclesOfBill } from '../obstacles/bill-obstacles.ts';
 import { isLive } from '../payments/locks/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
-import { isLaterInSql, versionOfRow } from '../pushes/station-units.ts';
+import {
+  EXCEPTIONS,
+  IS_REPLACED,
+  JOIN_BILL_OF_ROW,
+  push,
+  pushedRow,
+  rowPlace,
+} from '../pushes/replaced-rows.ts';
 import { AS, alias, is, isNot, pick, picked, sql } from '../statement.ts';
-import { presentNoOf } from '../stations/number-changes.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
-const account = alias(PartnerAccount, 'account');
-const billOfRow = alias(PartnerBill, 'bill');
 const completion = alias(PushCompletion, 'its_completion');
-const rowPlace = alias(PushedRowPlace, 'its_place');
 const pushMonth = alias(PushMonth, 'its_month');
 const openPush = alias(OpenPush);
-const push = alias(Push, 'push');
-const pushedRow = alias(PushedRow, 'sent');
 const monthBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
 const lock = alias(BillLock, 'l');
@@ -188,8 +189,6 @@ export async function readInPayment(db: Db, month: string): Promise<Bills> {
 }
 
 const UNDER_WAY = placesOf('under way').map((place) => Place[place]);
-const EXCEPTIONS = placesOf('exception').map((place) => Place[place]);
-const REFUSED = [Place.INVALID, Place.LOCKED];
 
 /**
  * Bills of the month that are being processed, and bills that were refused or have failed and were not replaced by a
@@ -204,12 +203,6 @@ export async function readUnfinishedBills(
     OR EXISTS (SELECT 1 FROM ${openPush} WHERE ${openPush.pushId} = ${push.pushId})
     OR EXISTS (SELECT 1 FROM ${completion}
                 WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))`;
-  // A refused row may lack its version. Then only the order of the pushes decides.
-  const dataVersion = sql`IF(${pushedRow.dataVersion} IS NULL, ${billOfRow.dataVersion},
-    ${versionOfRow(pushedRow, partner)})`;
-  // The stored bill is from a later push, or this row was refused and another row of its push wrote the bill.
-  const isReplaced = sql`COALESCE(${isLaterInSql(billOfRow, { dataVersion, acceptNo: push.acceptNo })}
-    OR (${billOfRow.acceptNo} = ${push.acceptNo} AND ${rowPlace.place} IN (${REFUSED})), FALSE)`;
   const rows = await db.many(
     sql`SELECT ${pick(ofStation, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
@@ -222,13 +215,8 @@ export async function readUnfinishedBills(
               STRAIGHT_JOIN ${pushedRow.by('PRIMARY')}
                 ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
                AND ${pushedRow.billYearMonth} = ${month}
-              LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
-              LEFT JOIN ${account.by('uk_partner_account')}
-                     ON ${account.partnerOrgId} = ${push.partnerOrgId}
-                    AND ${account.partnerStationNo} = ${presentNoOf(push.partnerOrgId, pushedRow.partnerStationNo)}
-              LEFT JOIN ${billOfRow.by('uk_partner_bill')}
-                     ON ${billOfRow.customerAccountId} = ${account.id} AND ${billOfRow.billYearMonth} = ${month}
-             WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
+              ${JOIN_BILL_OF_ROW}
+             WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${IS_REPLACED}
              GROUP BY ${push.partnerOrgId}, ${pushedRow.partnerStationNo}) stations
            GROUP BY ${ofStation.partnerOrgId}, isUnderWay`,
   );

@@ -2,7 +2,7 @@
  * The list of all partners' pushes: how far each has come, and how many of its bills need attention.
  *
  * A completion is a row that is written when no bill of a push is being processed any more. It counts the exceptions:
- * bills that were refused or have failed. These need attention. A retry opens the push again, so it may have several
+ * bills that were refused or have failed. These need attention until stored bills have replaced them. A retry opens the push again, so it may have several
  * completions.
  */
 
@@ -11,13 +11,14 @@ import { Place } from '../../domain/pushes/place.ts';
 import type { StoredPushCode } from '../../domain/pushes/push-outcome.ts';
 import type { Db } from '../db.ts';
 import { PartnerTable } from '../entities/partner.ts';
-import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
+import { OpenPush, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, pushesOfStations } from '../lists/of-stations.ts';
 import { AS, alias, is, narrowed, outerAlias, pick, type Statement, sql, where } from '../statement.ts';
+import { ARE_EXCEPTIONS_REPLACED, push } from './replaced-rows.ts';
 
 /** Properties that are null do not filter. */
 export interface AnyPushFilter {
@@ -34,7 +35,6 @@ export interface AnyPushFilter {
 
 export const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
 
-const push = alias(Push, 'p');
 const open = outerAlias(OpenPush, 'open_one');
 const completion = outerAlias(PushCompletion, 'last_completion');
 const anyCompletion = alias(PushCompletion, 'any_completion');
@@ -66,6 +66,10 @@ const ATTENTION = sql`
   GREATEST(${push.refusedCount}, COALESCE(${completion.exceptionCount}, 0)) ${AS.text('attentionRows')},
   GREATEST(${push.refusedAmount}, COALESCE(${completion.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
 
+const HAS_EXCEPTIONS = sql`(${push.refusedCount} > 0 OR COALESCE(${completion.exceptionCount}, 0) > 0)`;
+/** Only a push with exceptions has its rows read. Once their removal has begun (RET-1), nobody can act on them. */
+const NEEDS_ATTENTION = sql`IF(${HAS_EXCEPTIONS} AND ${push.retiredAt} IS NULL, NOT ${ARE_EXCEPTIONS_REPLACED}, FALSE)`;
+
 export async function listAnyPushes(db: Db, filter: AnyPushFilter, page: IdPageRequest) {
   const { ids, nextCursor } = await findIdPage(
     db,
@@ -84,6 +88,16 @@ export async function countPushes(db: Db, filter: AnyPushFilter): Promise<Readon
            GROUP BY ${push.partnerOrgId}`,
   );
   return new Map(rows.map(({ partnerOrgId, pushes }) => [partnerOrgId, Number(pushes)]));
+}
+
+/** @param settledMonths no push with bills of these months needs attention, so the rows of such pushes are not read */
+export async function countPushesNeedingAttention(db: Db, settledMonths: readonly string[]): Promise<number> {
+  const { pushes } = await db.one(
+    sql`SELECT COUNT(*) ${AS.text('pushes')} FROM ${push} ${JOIN_PROGRESS}
+         WHERE IF(${HAS_EXCEPTIONS} AND NOT EXISTS (SELECT 1 FROM ${inMonth} WHERE ${inMonth.pushId} = ${push.pushId}
+                     AND ${inMonth.billYearMonth} IN (${['', ...settledMonths]})), ${NEEDS_ATTENTION}, FALSE)`,
+  );
+  return Number(pushes);
 }
 
 /** In the order of the ids. */
@@ -137,9 +151,7 @@ function filtersOf(filter: AnyPushFilter): (Statement | null)[] {
     code === null ? null : is(push.code, code),
     idempotencyKey === null ? null : sql`${push.idempotencyKey} = ${idempotencyKey}`,
     month === null ? null : hasMonth(month),
-    needsAttention === null
-      ? null
-      : sql`(${push.refusedCount} > 0 OR COALESCE(${completion.exceptionCount}, 0) > 0) = ${needsAttention ? 1 : 0}`,
+    needsAttention === null ? null : sql`${NEEDS_ATTENTION} = ${needsAttention ? 1 : 0}`,
   ];
 }
 

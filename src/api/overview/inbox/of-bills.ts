@@ -7,7 +7,7 @@ import { lateBillsOf } from '../../../domain/overview/late-bills.ts';
 import type { CountedMonth, MonthFigures } from '../../../domain/overview/month-counts.ts';
 import { billsOfReason, sumByReason } from '../../../domain/overview/month-states.ts';
 import { type Bills, billsLink, link, subtractBills, sumOfBills } from '../../../domain/overview/today.ts';
-import { ANY_PUSH, countPushes } from '../../../store/pushes/push-lists.ts';
+import { countPushesNeedingAttention } from '../../../store/pushes/push-lists.ts';
 import { caseOf, counted, type InboxSource, type Known } from './source.ts';
 
 /** The bills with these obstacles are a detail of the source that shows their cause. */
@@ -130,10 +130,9 @@ export const BILL_SOURCES: readonly InboxSource[] = [
         };
       }
       // A push counts in each of its months, so their counts cannot be added up.
-      const pushes = await countPushes(store, { ...ANY_PUSH, month: null, needsAttention: true });
-      const count = [...pushes.values()].reduce((sum, one) => sum + one, 0);
+      const settled = months.filter((one) => !having.includes(one)).map(({ month }) => month);
       return {
-        count,
+        count: await countPushesNeedingAttention(store, settled),
         amount: sumOfBills(having.map(({ figures }) => figures.failed)).amount,
         to: '/pushes?needsAttention=true',
       };
