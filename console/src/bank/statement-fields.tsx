@@ -1,7 +1,7 @@
 /** The paying account, the period and the closing balance of an account statement that is being imported. */
 
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { Alert, Button, Card, Flex, Select } from 'antd';
+import { Alert, Button, Card, Flex } from 'antd';
 import { useState } from 'react';
 import { checkImport, type Import, listBankMonthsOptions, removeBankDoubles } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -9,6 +9,7 @@ import type { CheckAgain } from '../imports/use-check-again.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { TextField } from '../parts/field.tsx';
 import type { FieldProps } from '../parts/filter-fields.tsx';
+import { Picker } from '../parts/picker.tsx';
 import { Refusal } from '../parts/refusal.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -31,7 +32,7 @@ export function PayingAccountField({ value, onChange }: FieldProps) {
   const { reconciliation: words } = useTexts();
   const { names, isPending } = useAccountNames();
   return (
-    <Select
+    <Picker
       showSearch={{ optionFilterProp: 'label' }}
       aria-label={words.account}
       placeholder={words.account}

@@ -1,7 +1,9 @@
 /** The columns of the file, with their first values and as what each is read. A change checks the file again. */
-import { Input, Select, Table } from 'antd';
+
+import { Input, Table } from 'antd';
 import { isPriceName } from '../../../src/domain/rent-plans/lease-columns.ts';
 import type { Import, ImportKind } from '../api/client.ts';
+import { Picker } from '../parts/picker.tsx';
 import { useTexts } from '../texts/language.ts';
 import { Fold } from './fold.tsx';
 import { unreadColumnsOf } from './preview.ts';
@@ -33,7 +35,7 @@ export function Headings({ one, kind, isEditable, isAsked, isBusy, assign }: Hea
   ];
   const readAs = ({ heading, name }: FileColumn) =>
     isEditable ? (
-      <Select
+      <Picker
         showSearch={{ optionFilterProp: 'label' }}
         size="small"
         aria-label={words.readAsOf(heading)}

@@ -1,10 +1,11 @@
 /** The partner, the payment order or the paying account that a file is for. */
+
 import { useQuery } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { type ImportKind, type ImportKinds, listOrdersOptions, showOrderOptions } from '../api/client.ts';
 import { PayingAccountField } from '../bank/statement-fields.tsx';
 import { useFormats } from '../formats.ts';
 import { PartnerField } from '../parts/filter-fields.tsx';
+import { Picker } from '../parts/picker.tsx';
 import { useTexts } from '../texts/language.ts';
 
 /** The largest page of orders that the server returns. */
@@ -55,7 +56,7 @@ function OrderField({ partnerOrgId, value, onChange }: OrderFieldProps) {
     ),
   ];
   return (
-    <Select
+    <Picker
       allowClear
       showSearch={{ optionFilterProp: 'label' }}
       aria-label={orders.order}
@@ -66,6 +67,7 @@ function OrderField({ partnerOrgId, value, onChange }: OrderFieldProps) {
       onChange={onChange}
       options={offered.map((order) => ({
         value: order.id,
+        typedAs: [order.orderNo],
         label: `${order.orderNo} · ${order.partnerName ?? order.partnerOrgId}`,
       }))}
       style={{ width: 420, maxWidth: '100%' }}

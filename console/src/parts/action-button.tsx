@@ -4,6 +4,7 @@ import type { UserRole } from '../api/client.ts';
 import { usePausedRefresh } from '../api/use-paused-refresh.ts';
 import { useTexts } from '../texts/language.ts';
 import { useMayDo } from './missing-roles.tsx';
+import { UnchosenTexts } from './picker.tsx';
 import { Refusal } from './refusal.tsx';
 import { type Action, useAction, useFocusAfterRemoval } from './use-action.tsx';
 import { useNoticeIfRemoved } from './use-notice-if-removed.tsx';
@@ -70,6 +71,7 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
     },
     open,
   );
+  const [unchosen, countUnchosen] = useState(0);
   usePausedRefresh(open);
   useNoticeIfRemoved(open && change.error !== null ? { label, error: change.error, reason } : null);
   // If the change cannot be undone, the Enter key alone must not confirm it, so the focus is on Cancel.
@@ -81,7 +83,7 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
       okText={action.confirmLabel ?? label}
       {...(action.width === undefined ? {} : { width: action.width })}
       cancelText={actions.cancel}
-      okButtonProps={{ danger, disabled: !ready, autoFocus: initialFocus === 'ok' }}
+      okButtonProps={{ danger, disabled: !ready || unchosen > 0, autoFocus: initialFocus === 'ok' }}
       cancelButtonProps={{ disabled: change.isPending, autoFocus: initialFocus === 'cancel' }}
       confirmLoading={change.isPending}
       closable={!change.isPending}
@@ -104,7 +106,9 @@ function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
       )}
     >
       <Flex vertical gap={12}>
-        <div>{about}</div>
+        <UnchosenTexts value={countUnchosen}>
+          <div>{about}</div>
+        </UnchosenTexts>
         {reasonField}
         {action.afterReason}
       </Flex>

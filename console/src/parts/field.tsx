@@ -1,12 +1,13 @@
 /** The fields of a dialog, with the label above and a hint or an error below. */
 
-import { Input, type InputProps, Select, type SelectProps } from 'antd';
+import { Input, type InputProps, type SelectProps } from 'antd';
 import type { DefaultOptionType } from 'antd/es/select';
 import type { Dayjs } from 'dayjs';
 import { type ReactNode, useId } from 'react';
 import { nowInShanghai } from '../shanghai-time.ts';
 import { plainAmount } from '../typed-values.ts';
 import { DateInput } from './date-input.tsx';
+import { Picker } from './picker.tsx';
 
 interface FieldProps {
   readonly label: string;
@@ -54,7 +55,7 @@ export function SelectField<Value, Option extends DefaultOptionType = DefaultOpt
 }: Omit<FieldProps, 'children'> & SelectProps<Value, Option>) {
   return (
     <Field label={label} hint={hint}>
-      {(field) => <Select {...field} style={{ width: '100%' }} {...select} />}
+      {(field) => <Picker {...field} style={{ width: '100%' }} {...select} />}
     </Field>
   );
 }

@@ -15,6 +15,7 @@ import { useFilter } from '../filters.ts';
 import { useTexts } from '../texts/language.ts';
 import { useSingleMutation } from '../use-single-mutation.ts';
 import { DateInput } from './date-input.tsx';
+import { Picker } from './picker.tsx';
 import { Refusal } from './refusal.tsx';
 
 /** The largest page of partners that the server returns. */
@@ -68,7 +69,7 @@ export function PartnerField({ value, onChange }: FieldProps) {
     ].map((partner) => [partner.partnerOrgId, partner]),
   );
   return (
-    <Select
+    <Picker
       showSearch={{ optionFilterProp: 'searched', onSearch: setTyped }}
       allowClear
       aria-label={filters.partner}
@@ -79,6 +80,7 @@ export function PartnerField({ value, onChange }: FieldProps) {
       options={[...partners.values()].map(({ partnerOrgId, name, orgCode }) => ({
         value: partnerOrgId,
         label: name,
+        typedAs: [name, orgCode],
         searched: `${name} ${orgCode} ${partnerOrgId}`,
       }))}
       style={{ width: 210 }}

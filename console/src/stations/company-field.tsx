@@ -49,14 +49,18 @@ export function CompanyField({ value, onChange, hint, existingOnly = false }: Co
       hint={hint}
       allowClear={!existingOnly}
       showSearch={{ filterOption: false, onSearch: setTyped }}
-      onOpenChange={(isOpen) => isOpen || setTyped('')}
       placeholder={words.companies.choose}
       loading={isFetching}
       notFoundContent={isFetching ? null : isError ? states.failed : words.nothingFound}
       value={value === null ? null : keyOf(value)}
       labelRender={() => (value === null ? null : labelOf(value))}
       onChange={(key) => onChange(choices.find((company) => keyOf(company) === key) ?? null)}
-      options={choices.map((company) => ({ value: keyOf(company), label: labelOf(company) }))}
+      options={choices.map((company) => ({
+        value: keyOf(company),
+        label: labelOf(company),
+        // A text that also finds existing companies may be the beginning of a name, so it creates none by itself.
+        typedAs: company.projectCompanyId === null && found.length > 0 ? [] : [company.projectCompanyName],
+      }))}
     />
   );
 }

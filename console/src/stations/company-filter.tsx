@@ -1,16 +1,16 @@
 /** The fields in which project companies are chosen. The server searches. */
 
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { useDeferredValue, useState } from 'react';
 import { listProjectCompaniesOptions } from '../api/client.ts';
 import { useFilter } from '../filters.ts';
+import { Picker } from '../parts/picker.tsx';
 import { useTexts } from '../texts/language.ts';
 
 export function CompanyFilter() {
   const [value, onChange] = useFilter('projectCompanyId');
   return (
-    <Select
+    <Picker
       {...useCompanySearch(value === undefined ? [] : [value])}
       value={value ?? null}
       onChange={(next) => onChange(next ?? null)}
@@ -27,7 +27,7 @@ interface CompaniesProps {
 
 export function CompaniesField({ value, placeholder, onChange }: CompaniesProps) {
   return (
-    <Select
+    <Picker
       {...useCompanySearch(value)}
       mode="multiple"
       placeholder={placeholder}
@@ -38,7 +38,7 @@ export function CompaniesField({ value, placeholder, onChange }: CompaniesProps)
   );
 }
 
-/** The properties of a `Select` that offers companies, and names the chosen ones. */
+/** The properties of a `Picker` that offers companies, and names the chosen ones. */
 function useCompanySearch(chosenIds: readonly string[]) {
   const { ownStations: words } = useTexts();
   const [typed, setTyped] = useState('');
@@ -56,8 +56,7 @@ function useCompanySearch(chosenIds: readonly string[]) {
   return {
     allowClear: true,
     showSearch: { filterOption: false, onSearch: setTyped },
-    onOpenChange: (isOpen: boolean) => (isOpen ? setWasOpened(true) : setTyped('')),
-    onSelect: () => setTyped(''),
+    onOpenChange: (isOpen: boolean) => isOpen && setWasOpened(true),
     'aria-label': words.company,
     placeholder: words.company,
     loading: found.isFetching,

@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Select } from 'antd';
 import { FIELD_NAMES } from '../../../src/domain/register/fields.ts';
 import { showHouseholdPlacesOptions } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
+import { Picker } from '../parts/picker.tsx';
 import { useLanguage } from '../texts/language.ts';
 
 export const PLACE_LEVELS = ['township', 'village'] as const;
@@ -19,7 +19,7 @@ export function PlaceFilter() {
     placeholderData: keepPreviousData,
   });
   return PLACE_LEVELS.map((level) => (
-    <Select
+    <Picker
       key={level}
       showSearch
       allowClear

@@ -39,6 +39,7 @@ export function PlatformStationField(props: PlatformStationFieldProps) {
       onChange={(chosen) => onChange(chosen ?? null)}
       options={stations.map((station) => ({
         value: station.id,
+        typedAs: [station.stationNo],
         label: <StationOption station={station} />,
       }))}
     />

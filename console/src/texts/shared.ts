@@ -79,6 +79,11 @@ export const shared = (t: Say) => ({
       'Copy a column of station numbers from Excel and paste it here: the partner’s numbers or ours.',
       '从 Excel 复制一列站号，粘贴到这里。合作方站号和我方站号都可以。',
     ),
+    unchosen: (typed: string) =>
+      t(
+        `Nothing is selected for “${typed}”. Choose from the list, or delete the text.`,
+        `“${typed}”尚未选定。请从列表中选择，或删除输入的内容。`,
+      ),
     stationsChosen: (count: number) => t(`${count} stations`, `${count} 个电站`),
     stationsUnknown: t(
       (count, first) => `${count} not known: ${first}${count > 10 ? '…' : ''}`,

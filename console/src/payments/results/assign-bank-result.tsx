@@ -73,6 +73,7 @@ function StationField({
 }) {
   const { unknownPayment: words } = useTexts();
   const [typed, setTyped] = useState('');
+  const [chosenId, setChosenId] = useState<string | null>(null);
   const [fitting, second] = bankResult.fittingStations;
   const text =
     typed.trim() ||
@@ -87,6 +88,7 @@ function StationField({
         ? []
         : {
             value: one.stationId,
+            typedAs: [one.platformStationNo],
             label: [one.householdName, one.platformStationNo, one.partnerName].filter(Boolean).join(' · '),
             station: { partnerOrgId, platformStationId },
           },
@@ -98,7 +100,11 @@ function StationField({
       showSearch={{ filterOption: false, onSearch: setTyped }}
       loading={isFetching}
       options={options}
-      onSelect={(_, option) => onChange(option.station)}
+      value={chosenId}
+      onChange={(id) => {
+        setChosenId(id);
+        onChange(options.find(({ value }) => value === id)!.station);
+      }}
     />
   );
 }

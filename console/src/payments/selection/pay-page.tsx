@@ -1,4 +1,5 @@
 /** Pays everything that is due. With a filter in the address, a clerk chooses months and companies, and then bills. */
+
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex } from 'antd';
 import { useState } from 'react';
@@ -12,6 +13,7 @@ import { LinkButton } from '../../parts/link-button.tsx';
 import { LoadingFailed } from '../../parts/loaded.tsx';
 import { WithRole } from '../../parts/missing-roles.tsx';
 import { Page } from '../../parts/page.tsx';
+import { UnchosenTexts } from '../../parts/picker.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { CompaniesField } from '../../stations/company-filter.tsx';
 import { PauseNotice, SELECTION_STAGES } from '../../tasks/pause-notice.tsx';
@@ -50,6 +52,7 @@ function NewSelection() {
   const companyIds = filters.projectCompanyId?.split(',') ?? [];
   // Null until the user changes the months.
   const [chosenMonths, setMonths] = useState<string[] | null>(null);
+  const [unchosen, countUnchosen] = useState(0);
   // Not today's month, but the latest past month for which any partner has sent bills.
   const newest = useQuery(showTodayOptions()).data?.month;
   const payable = useQuery({
@@ -76,13 +79,17 @@ function NewSelection() {
     <Card>
       <Flex vertical gap={16} align="start">
         <div className="filters">
-          <PartnerField value={partnerOrgId} onChange={(partner) => change({ partnerOrgId: partner })} />
-          {newest === undefined ? null : <MonthsField value={months} newest={newest} onChange={setMonths} />}
-          <CompaniesField
-            value={companyIds}
-            placeholder={payments.start.allCompanies}
-            onChange={(ids) => change({ projectCompanyId: ids.join(',') })}
-          />
+          <UnchosenTexts value={countUnchosen}>
+            <PartnerField value={partnerOrgId} onChange={(partner) => change({ partnerOrgId: partner })} />
+            {newest === undefined ? null : (
+              <MonthsField value={months} newest={newest} onChange={setMonths} />
+            )}
+            <CompaniesField
+              value={companyIds}
+              placeholder={payments.start.allCompanies}
+              onChange={(ids) => change({ projectCompanyId: ids.join(',') })}
+            />
+          </UnchosenTexts>
           <StationsFilter />
         </div>
         {partnerOrgId === undefined ? null : <ApproverNotice partnerOrgId={partnerOrgId} />}
@@ -93,7 +100,7 @@ function NewSelection() {
         <Button
           type="primary"
           // While the payable months are loaded, the months in the field may still change.
-          disabled={partnerOrgId === undefined || months.length === 0 || payable.isFetching}
+          disabled={partnerOrgId === undefined || months.length === 0 || payable.isFetching || unchosen > 0}
           loading={begin.isPending || payable.isLoading}
           onClick={() => begin.mutate(partnerOrgId!)}
         >
