@@ -176,6 +176,22 @@ describe('what we owe: the lists of stored open items', () => {
     expect(text).to.match(/买方.*Yes,-16\.00,-16\.00.*Paid too much.*,-16\.00/);
   });
 
+  it('BAL-2 the export ends with the project company and the day of the figures', async () => {
+    const [owner] = await listOwners('reason=PAID_TOO_MUCH');
+    expect(owner!.projectCompanyNames).to.have.length(1);
+    expect(owner!.asOfDay.slice(0, 7)).to.equal(ago(0));
+    const { text } = await world.plane.ask('GET', '/owner-balances?reason=PAID_TOO_MUCH&format=csv&lang=en');
+    expect(
+      text
+        .trim()
+        .split('\r\n')
+        .map((line) => line.split(',').slice(-2)),
+    ).to.deep.equal([
+      ['Project company', 'As of'],
+      [owner!.projectCompanyNames[0], owner!.asOfDay],
+    ]);
+  });
+
   it('BAL-2 a page may end between the owners of a station, and stations can be pasted', async () => {
     expect((await listOwners('')).map(({ ownerId }) => ownerId)).to.deep.equal([
       '0',

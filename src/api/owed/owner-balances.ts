@@ -9,7 +9,7 @@ import { OWED_REASON_WORDS, OWED_REASONS, type OwedReason } from '../../domain/o
 import { unproposedStation } from '../../domain/owed/unproposed-rent.ts';
 import { ACCOUNT_STATUSES } from '../../domain/payees/bank-account.ts';
 import { AS_RETURNED, malformed } from '../../http/query.ts';
-import { readCurrentMonth } from '../../store/clock.ts';
+import { readCurrentMonth, readToday } from '../../store/clock.ts';
 import { sumUndecided } from '../../store/ledger/undecided-differences.ts';
 import { listPayingCompanies, sumOpenItems, sumRentByMonth } from '../../store/owed/open-item-sums.ts';
 import { type AccountKey, listOwnerBalances } from '../../store/owed/owner-balances.ts';
@@ -19,7 +19,7 @@ import { findPartner } from '../../store/partners/partners.ts';
 import { listPartnerNames } from '../../store/statements/statement-lists.ts';
 import { id, instant, money, month, namedSchema, partnerName, stationFields, text } from '../fields.ts';
 import { filter } from '../filters.ts';
-import { amountColumn, column, STATION } from '../headings.ts';
+import { amountColumn, column, columnOf, STATION } from '../headings.ts';
 import { list, show } from '../route.ts';
 
 const SCOPE = { partnerOrgId: filter.partnerOrgId, projectCompanyId: filter.projectCompanyId };
@@ -174,6 +174,10 @@ const listBalances = list('GET /owner-balances', {
       dueMonth: month,
       reason: z.enum(OWED_REASONS),
       lastPayment: z.strictObject({ time: instant.nullable(), amount: money }).nullable(),
+      projectCompanyNames: z.array(text).meta({
+        description: 'The project companies of the matching open items. There can be several after a move.',
+      }),
+      asOfDay: z.iso.date().meta({ description: 'The day in Shanghai on which these figures were read.' }),
     }),
   ),
   pageName: 'OwnerBalances',
@@ -193,13 +197,17 @@ const listBalances = list('GET /owner-balances', {
       ...OWED_REASONS.map((reason) =>
         amountColumn(`byReason.${reason}`, OWED_REASON_WORDS[reason].en, OWED_REASON_WORDS[reason].zh),
       ),
+      { ...columnOf('projectCompanyName'), field: 'projectCompanyNames' },
+      column('asOfDay', 'As of', '截至日期'),
     ],
     words: { reason: OWED_REASON_WORDS },
   },
   async read({ store }, given, { cursor, limit }) {
     const page = { after: readAccountCursor(cursor), limit };
     const state = await readAccountsState(store);
-    return { ...state, ...(await listOwnerBalances(store, given, await readCurrentMonth(store), page)) };
+    const asOfDay = await readToday(store);
+    const { items, nextCursor } = await listOwnerBalances(store, given, asOfDay.slice(0, 7), page);
+    return { ...state, items: items.map((one) => ({ ...one, asOfDay })), nextCursor };
   },
 });
 

@@ -21,7 +21,7 @@ import { byPlatformStations } from '../lists/of-stations.ts';
 import { AS, alias, joined, pick, picked, type Statement, sql } from '../statement.ts';
 import { listOwnerChanges } from '../stations/periods.ts';
 import { listDecisionsAt } from './decisions.ts';
-import { isInScope, type OpenItemScope, shownReasonOf } from './open-item-sums.ts';
+import { isInScope, listPayingCompanies, type OpenItemScope, shownReasonOf } from './open-item-sums.ts';
 
 const found = picked(StoredOpenItem, 'found');
 const mapping = alias(StationMappingTable, 'm');
@@ -59,6 +59,10 @@ export async function listOwnerBalances(
     .filter(({ fitting: [oldest] }) => oldest !== undefined && isAfter(oldest, after));
   const shown = accounts.slice(0, limit);
   const describe = await readNames(db, [...new Set(shown.map(({ all }) => all[0]!.platformStationId))]);
+  const companyIds = new Set(shown.flatMap(({ fitting }) => fitting.map((one) => one.projectCompanyId)));
+  const companies = new Map(
+    (await listPayingCompanies(db, [...companyIds])).map(({ id, name }) => [id, name]),
+  );
   const items = shown.map(({ all, fitting }) => {
     const { platformStationId, ownerId, partnerOrgId, billYearMonth, dueMonth } = fitting[0]!;
     const seen = fitting.map((one) => ({ amount: one.amount, reason: reasonIn(one, currentMonth) }));
@@ -67,6 +71,7 @@ export async function listOwnerBalances(
       partnerOrgId,
       platformStationId,
       ownerId,
+      projectCompanyNames: [...new Set(fitting.flatMap((one) => companies.get(one.projectCompanyId) ?? []))],
       balance: balanceOf(all),
       amount: filter.reason === 'ADVANCE' ? totalOf(seen) : balanceOf(seen),
       byReason: sumByReason(seen),
@@ -108,7 +113,7 @@ function listOpenItems(
       ? table
       : byPlatformStations(stationSelection, table, openItem.platformStationId);
   return db.many(
-    sql`SELECT ${pick(openItem, 'platformStationId', 'ownerId', 'partnerOrgId', 'billYearMonth', 'dueMonth', 'reason', 'amount')},
+    sql`SELECT ${pick(openItem, 'platformStationId', 'ownerId', 'partnerOrgId', 'projectCompanyId', 'billYearMonth', 'dueMonth', 'reason', 'amount')},
                ${fits} ${AS.numericOrNull('fits')}
           FROM (SELECT DISTINCT ${pick(openItem, 'platformStationId')} FROM ${source}
                  WHERE ${openItem.platformStationId} >= ${fromId} AND ${fits}

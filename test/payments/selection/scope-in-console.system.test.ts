@@ -107,6 +107,55 @@ describe('payment: the scope of a selection in the console', () => {
     await context.close();
   });
 
+  it('CON-73 a typed company is chosen without a click, and a part of a name stops the form', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { page, open, context, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await open(`/pay?partnerOrgId=${partnerOrgId}`);
+    const company = page.getByRole('combobox', { name: '项目公司' });
+    const leave = () => page.getByRole('heading', { level: 1 }).click();
+    await company.fill('东岭');
+    await leave();
+    await page.getByText('“东岭”尚未选定').waitFor();
+    expect(await company.inputValue()).to.equal('东岭');
+    expect(await page.getByRole('button', { name: '下一步：选择账单' }).isDisabled()).to.equal(true);
+    await company.fill(COMPANY.name);
+    await leave();
+    await page.waitForURL(new RegExp(`projectCompanyId=${COMPANY.id}`));
+    await page.getByRole('button', { name: '下一步：选择账单', disabled: false }).waitFor();
+    expect(browserErrors).to.deep.equal([]);
+    await context.close();
+  });
+
+  it('BAL-8 a print has every owner and no menu, although the page has loaded only some', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { page, open, context, browserErrors } = await world.visit({ locale: 'en-GB' });
+    await page.route('**/owner-balances?*', (route) => {
+      const url = new URL(route.request().url());
+      if (route.request().resourceType() !== 'document') url.searchParams.set('limit', '2');
+      return route.continue({ url: url.href });
+    });
+    await page.addInitScript(`window.print = () => dispatchEvent(new Event('beforeprint'))`);
+    await open(`/owner-balances?partnerOrgId=${partnerOrgId}`);
+    await page.getByRole('button', { name: 'Show more' }).waitFor();
+    const sheet = page.locator('.sheet');
+    await page.evaluate('print()');
+    expect(await sheet.textContent())
+      .to.contain('660.00')
+      .and.contain('has not loaded all owners');
+    await page.evaluate(`dispatchEvent(new Event('afterprint'))`);
+
+    await page.getByRole('button', { name: 'Print' }).click();
+    await sheet.waitFor({ state: 'attached' });
+    await page.emulateMedia({ media: 'print' });
+    const rows = await sheet.getByRole('table', { name: 'Owners' }).getByRole('row').allTextContents();
+    expect(rows).to.have.length(5);
+    expect(rows[1]).to.contain(COMPANY.name);
+    expect(rows[4]).to.contain('660.00');
+    expect(await page.getByRole('navigation').count()).to.equal(0);
+    expect(browserErrors).to.deep.equal([]);
+    await context.close();
+  });
+
   it('AMT-7 BAL-2 the former list’s address leads to what we owe, and that to the household’s account', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     const { page, open, context, browserErrors } = await world.visit({ locale: 'en-GB' });

@@ -1,4 +1,5 @@
 /** The page "What we owe": the sums of the owners' accounts, and below them the owners of the chosen figure (BAL-3). */
+
 import { Flex } from 'antd';
 import { useEffect, useRef } from 'react';
 import { useLocation, useNavigationType } from 'react-router';
@@ -11,6 +12,7 @@ import { CompanyFilter } from '../../stations/company-filter.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { OF_LIST, SCOPE, useSums } from './figures.tsx';
 import { OwnerFields, Owners } from './owners.tsx';
+import { PrintBalances } from './print.tsx';
 import { Sums } from './sums.tsx';
 
 export function BalancesPage() {
@@ -29,7 +31,12 @@ export function BalancesPage() {
     <Page
       title={words.title}
       about={words.about}
-      actions={<ExportButtons list="owner-balances" filters={filters} />}
+      actions={
+        <>
+          <ExportButtons list="owner-balances" filters={filters} />
+          <PrintBalances key={JSON.stringify(filters)} filters={filters} />
+        </>
+      }
     >
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />

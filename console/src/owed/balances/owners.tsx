@@ -19,10 +19,19 @@ import { useHasRole } from '../../use-has-role.ts';
 import { DecideButton } from '../decide-dialog.tsx';
 import { OF_LIST, type OwnerFilters, REFRESH_MS, sumOfFilter, useSums } from './figures.tsx';
 
-const keyOf = ({ platformStationId, ownerId }: OwnerBalance) => `${platformStationId}.${ownerId}`;
-const numberOf = (one: OwnerBalance) =>
+export const keyOf = ({ platformStationId, ownerId }: OwnerBalance) => `${platformStationId}.${ownerId}`;
+export const numberOf = (one: OwnerBalance) =>
   one.partnerStationNo ?? one.platformStationNo ?? one.platformStationId;
-const reasonsOf = ({ byReason }: OwnerBalance) => Object.keys(byReason) as OwedReason[];
+export const reasonsOf = ({ byReason }: OwnerBalance) => Object.keys(byReason) as OwedReason[];
+
+export function useOwners(filters: OwnerFilters) {
+  return useInfiniteQuery({
+    // The server checks the values of the address.
+    ...listOwnerBalancesInfiniteOptions({ query: filters as object }),
+    ...PAGED,
+    refetchInterval: ({ state }) => (state.data?.pages[0]?.isBehind ? REFRESH_MS : false),
+  });
+}
 
 export function OwnerFields() {
   const { ownerBalances: words, filters: labels } = useTexts();
@@ -66,12 +75,7 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
   const formats = useFormats();
   const isClerk = useHasRole('clerk');
   const [tickedKeys, setTickedKeys] = useState<readonly string[]>([]);
-  const query = useInfiniteQuery({
-    // The server checks the values of the address.
-    ...listOwnerBalancesInfiniteOptions({ query: filters as object }),
-    ...PAGED,
-    refetchInterval: ({ state }) => (state.data?.pages[0]?.isBehind ? REFRESH_MS : false),
-  });
+  const query = useOwners(filters);
   const rows = query.data?.pages.flatMap(({ items }) => items) ?? [];
   const ticked = rows.filter((one) => tickedKeys.includes(keyOf(one)));
   // Without a filter, the two amounts of a row are the same.

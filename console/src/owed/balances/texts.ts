@@ -45,6 +45,12 @@ export const ownerBalances = (t: Say, language: Language) => ({
   lastPayment: t('Last payment', '最近付款'),
   openWork: t('Action needed only', '仅看待办'),
   oneStation: t('1 station', '1 个电站'),
+  someStations: t('Selected stations', '所选电站'),
+  printedBehind: t('The latest changes are not included yet.', '最新的变动尚未计入。'),
+  printAll: t(
+    'The page has not loaded all owners. To print them, use the page’s Print button.',
+    '页面尚未载入全部户主。如需打印户主名单，请使用页面上的“打印”按钮。',
+  ),
   tick: (owner: string) => t(`Tick ${owner}`, `勾选 ${owner}`),
   tickAll: t('Tick all owners that are shown', '勾选已显示的全部户主'),
   wholeAccount: t(
