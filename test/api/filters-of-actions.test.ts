@@ -348,6 +348,7 @@ describe('control: filters', () => {
         action: null,
         target: '1',
         subjectKind: 'ORDER',
+        order: null,
         stationSelection: null,
         from: isoInstant(EARLIER),
         to: isoInstant(LATER),

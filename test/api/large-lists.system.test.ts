@@ -62,6 +62,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   month: ['2020-01', '2026-10'],
   monthFrom: ['2026-06'],
   monthTo: ['2020-12'],
+  order: ['RIPO-1', 'RT7K2M9QX4B1ZD'],
   orderBillId: ['1'],
   orderBillIds: ['1,2'],
   paidMonth: ['2026-10'],

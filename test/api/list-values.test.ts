@@ -246,7 +246,15 @@ describe('control: filters', () => {
           db,
           actions.map((action) => ({ ...change, action })),
         );
-        const filter = { actor: null, action: null, target: null, subjectKind: null, from: null, to: null };
+        const filter = {
+          actor: null,
+          action: null,
+          target: null,
+          subjectKind: null,
+          order: null,
+          from: null,
+          to: null,
+        };
         const { items } = await listOperations(db, { ...filter, stationSelection: '1' }, FIRST_PAGE);
         expect(items.map(({ action }) => action)).to.deep.equal(actions.slice(1).reverse());
         expect(items[0]).to.deep.include(change);

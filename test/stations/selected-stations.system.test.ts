@@ -237,7 +237,15 @@ describe('control: lists by pasted station numbers', () => {
         ['PLATFORM_BILL_CHANGED', `${wanted.partnerOrgId}:${wanted.platformStationId}:2026-10`],
       ] as const;
       for (const [action, target] of entries) await insertRow(tx, Audits, { actor: 'Wu', action, target });
-      const filter = { actor: 'Wu', action: null, target: null, subjectKind: null, from: null, to: null };
+      const filter = {
+        actor: 'Wu',
+        action: null,
+        target: null,
+        subjectKind: null,
+        order: null,
+        from: null,
+        to: null,
+      };
       const { items } = await listOperations(
         tx,
         { ...filter, stationSelection: selection },

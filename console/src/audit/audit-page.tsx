@@ -5,19 +5,22 @@
  */
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { AutoComplete, Button, DatePicker, Flex, Select, Tag } from 'antd';
+import { AutoComplete, Button, DatePicker, Flex, Tag } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
+import { useState } from 'react';
 import { Link } from 'react-router';
 import { describeChanges } from '../../../src/domain/audit/operation-changes.ts';
 import { nameOfTarget } from '../../../src/domain/audit/operation-subject.ts';
 import { reasonInLanguage } from '../../../src/domain/audit/system-reasons.ts';
+import { shanghaiTime } from '../../../src/domain/month.ts';
 import { listOperationsInfiniteOptions, listUsersOptions, type Operation } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { subjectPath } from '../links.ts';
-import { StationsFilter } from '../parts/filter-fields.tsx';
+import { SearchField, StationsFilter } from '../parts/filter-fields.tsx';
 import { ListPage } from '../parts/list-page.tsx';
+import { Picker } from '../parts/picker.tsx';
 import { instantOf } from '../shanghai-time.ts';
 import { type Language, useLanguage, useTexts } from '../texts/language.ts';
 
@@ -26,8 +29,8 @@ const startOfDay = (day: Dayjs) => instantOf(day.startOf('day'));
 
 export function AuditPage() {
   const { audit: words } = useTexts();
-  const formats = useFormats();
   const { language } = useLanguage();
+  const [order, setOrder] = useState('');
   const [filters, change] = useFilters([
     'actor',
     'action',
@@ -43,6 +46,7 @@ export function AuditPage() {
     action: filters.action,
     target: filters.target,
     subjectKind: filters.subjectKind as Operation['subject']['kind'] | undefined,
+    order: order === '' ? undefined : order,
     stationSelection: filters.stationSelection,
     from: from === undefined ? undefined : startOfDay(dayjs(from)),
     // The last chosen day is included, so the period ends when the next day begins.
@@ -58,7 +62,7 @@ export function AuditPage() {
       query={query}
       rowKey="id"
       columns={[
-        { title: words.time, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
+        { title: words.time, dataIndex: 'createTime', render: (time: string) => shanghaiTime(time) },
         { title: words.who, dataIndex: 'actor', render: (name: string) => words.actorName(name) },
         { title: words.action, dataIndex: 'action', render: (code: string) => words.actionName(code) },
         {
@@ -94,6 +98,7 @@ export function AuditPage() {
             change({ from: days?.[0]?.format(DAY_FORMAT) ?? null, to: days?.[1]?.format(DAY_FORMAT) ?? null })
           }
         />
+        <SearchField label={words.order} onSearch={setOrder} />
         <StationsFilter />
         {filters.target === undefined ? null : (
           <Tag closable onClose={() => change({ target: null, subjectKind: null })}>
@@ -140,7 +145,7 @@ function PersonField({ value, onChange }: FieldProps) {
 function ActionField({ value, onChange }: FieldProps) {
   const { audit: words } = useTexts();
   return (
-    <Select
+    <Picker
       showSearch={{ optionFilterProp: 'label' }}
       allowClear
       aria-label={words.action}
@@ -190,7 +195,7 @@ function Subject({ operation, onShowHistory }: { operation: Operation; onShowHis
 /** The changed fields, each as `field: before → after`. */
 function Changes({ operation }: { operation: Operation }) {
   const { language } = useLanguage();
-  const formats = useFormats();
+  const formats = { ...useFormats(), time: shanghaiTime };
   return (
     <ul className="changes">
       {describeChanges(operation as { before: unknown; after: unknown }, language, formats).map((changed) => (

@@ -25,6 +25,7 @@ export const audit = (t: Say, language: Language) => ({
   noReason: t('none given', '未填写'),
   change: t('Change', '更改内容'),
   anyTime: t('Time', '时间'),
+  order: t('Order number or payment reference', '付款单号或付款参考号'),
   onlyAbout: (name: string) => t(`Only ${name}`, `仅看：${name}`),
   showHistory: t('related changes', '相关操作'),
   actions: wordsIn(language, ACTIONS),

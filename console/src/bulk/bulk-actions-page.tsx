@@ -2,10 +2,10 @@
 
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { shanghaiTime } from '../../../src/domain/month.ts';
 import { type BulkActions, listBulkActionsInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
-import { useFormats } from '../formats.ts';
 import { bulkActionPath } from '../links.ts';
 import { AmountWithCount } from '../parts/amount.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
@@ -19,7 +19,6 @@ type ListedAction = BulkActions['items'][number];
 
 export function BulkActionsPage() {
   const { bulk: words, filters: labels } = useTexts();
-  const formats = useFormats();
   const [filters, change] = useFilters(['kind']);
   const listFilters = { kind: filters.kind as BulkActionKind | undefined };
   const query = useInfiniteQuery({ ...listBulkActionsInfiniteOptions({ query: listFilters }), ...PAGED });
@@ -39,7 +38,7 @@ export function BulkActionsPage() {
         { title: words.person, dataIndex: 'startedBy' },
         {
           title: words.time,
-          render: (_, { startTime }) => (startTime === null ? '–' : formats.time(startTime)),
+          render: (_, { startTime }) => (startTime === null ? '–' : shanghaiTime(startTime)),
         },
         {
           title: words.why,

@@ -27,6 +27,9 @@ export const listAudit = list('GET /operations', {
       SUBJECT_KINDS,
       'Only targets of this kind, because different things can have the same number. The changes of a payment order include those of its selections and bill locks.',
     ),
+    order: filter.text(
+      'Only the changes of the payment order with this number, or with this payment reference in one of its lists.',
+    ),
     stationSelection: filter.id('Only changes of the mappings and bills of the stations of this selection.'),
     from: filter.time('Only from this time on.'),
     to: filter.time('Only before this time.'),

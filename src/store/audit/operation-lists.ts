@@ -5,6 +5,7 @@
 
 import { actionsOn, type SubjectKind } from '../../domain/audit/operation-subject.ts';
 import type { OperationAction } from '../../domain/audit/operation-words.ts';
+import { searchTerms } from '../../domain/overview/search-terms.ts';
 import { wholeReleaseKey } from '../../domain/payments/locks/lock-release.ts';
 import type { Db } from '../db.ts';
 import { OperationAudit } from '../entities/engine.ts';
@@ -12,6 +13,7 @@ import { PaymentOrderVersionTable } from '../entities/payment.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { OF_STATIONS, targetsOfStations } from '../lists/of-stations.ts';
+import { searchOrders } from '../overview/search.ts';
 import { alias, joined, narrowed, pick, type Statement, sql } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 import { findSubjects } from './subject-names.ts';
@@ -38,6 +40,8 @@ export interface OperationFilter {
   readonly target: string | null;
   /** Used together with `target`, because different things can have the same number. */
   readonly subjectKind: SubjectKind | null;
+  /** The number of a payment order, or a payment reference, as a person has typed it. */
+  readonly order: string | null;
   /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
   /** From this time on; ISO 8601 in UTC. */
@@ -47,11 +51,12 @@ export interface OperationFilter {
 }
 
 export async function listOperations(db: Db, filter: OperationFilter, page: IdPageRequest) {
-  const { actor, action, target, subjectKind, stationSelection } = filter;
+  const { actor, action, target, subjectKind, order, stationSelection } = filter;
   const filters = [
     await sinceTime(db, filter.from),
     await beforeTime(db, filter.to),
     target === null ? null : await onTarget(db, target, subjectKind),
+    order === null ? null : await onNamedOrders(db, order),
     action === null ? null : sql`${audit.action} = ${action}`,
     actor === null ? null : sql`${audit.actor} = ${actor}`,
   ];
@@ -77,8 +82,8 @@ export async function listOperations(db: Db, filter: OperationFilter, page: IdPa
   return { items: rows.map((row) => ({ ...row, subject: subjects.get(row)! })), nextCursor };
 }
 
-function chooseIndex({ target, action, actor }: OperationFilter) {
-  if (target !== null) return 'idx_audit_target';
+function chooseIndex({ target, order, action, actor }: OperationFilter) {
+  if ((target ?? order) !== null) return 'idx_audit_target';
   if (action !== null) return 'idx_audit_action';
   return actor === null ? 'PRIMARY' : 'idx_audit_actor';
 }
@@ -99,6 +104,13 @@ async function onTarget(db: Db, target: string, kind: SubjectKind | null): Promi
   );
   const ofSessions = sql`${audit.target} IN (${sessions}) AND ${audit.action} IN (${actionsOn('SESSION')})`;
   return sql`(${joined([itself, ofSessions, ...releases], ' OR ')})`;
+}
+
+async function onNamedOrders(db: Db, typed: string): Promise<Statement> {
+  const conditions = [];
+  for (const { paymentOrderId } of await searchOrders(db, searchTerms(typed)))
+    conditions.push(await onTarget(db, paymentOrderId, 'ORDER'));
+  return conditions.length === 0 ? sql`FALSE` : sql`(${joined(conditions, ' OR ')})`;
 }
 
 /** Ids grow with time. So a time limit becomes a limit of the id, and the page needs no other index. */
