@@ -69,6 +69,11 @@ describe('console: questions of an import', () => {
       await open(`/imports/${importId}?outcome=ALL`);
       await page.getByText('“000731”').waitFor();
       await page.locator('dl.figures', { hasText: unanswered }).waitFor();
+      await open('/imports');
+      const cells = page.locator(`tr[data-row-key="${importId}"] td`);
+      await cells.getByText(/^1 (行待回答|row not answered)$/).waitFor();
+      expect(await cells.nth(-2).textContent()).to.equal('0');
+      await open(`/imports/${importId}?outcome=ALL`);
       await page.getByRole('radio', { name: skip }).click();
       await page.getByText(leftOut).waitFor();
       await page.getByRole('radio', { name: same }).click();
@@ -76,6 +81,35 @@ describe('console: questions of an import', () => {
       expect(await page.getByRole('radio', { name: same }).isChecked()).to.equal(true);
       expect(browserErrors).to.deep.equal([]);
     });
+
+  it('CON-73 USR-8 a typed company is created without a click, and the audit log shows the year', async () => {
+    const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await open('/households');
+    await page.getByRole('button', { name: '新建电站' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('textbox').first().fill('000990');
+    const company = dialog.getByRole('combobox', { name: '项目公司' });
+    await company.fill('白杨');
+    await dialog.getByRole('textbox').first().click();
+    await dialog.getByText('“白杨”尚未选定').waitFor();
+    expect(await dialog.getByRole('button', { name: '新建电站' }).isDisabled()).to.equal(true);
+    await company.fill('青禾光伏');
+    await dialog.getByRole('textbox').first().click();
+    await dialog.getByRole('button', { name: '新建电站' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    const { items } = await askControlOrThrow(world.system.url, 'GET', '/project-companies?search=青禾');
+    expect(items.map((one) => one.projectCompanyName)).to.deep.equal(['青禾光伏']);
+
+    await open('/audit');
+    await page
+      .getByRole('cell', { name: /^\d{4}-\d\d-\d\d \d\d:/ })
+      .first()
+      .waitFor();
+    await page.getByLabel('付款单号或付款参考号').fill('RIPO-99');
+    await page.keyboard.press('Enter');
+    await page.getByText('没有符合条件的操作').waitFor();
+    expect(browserErrors).to.deep.equal([]);
+  });
 
   it('FIL-14 IMP-15 a person assigns a file without headings, and says what the bank’s word means', async () => {
     const content = [

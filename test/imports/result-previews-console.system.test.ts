@@ -212,6 +212,32 @@ describe('console: previews of result files', function () {
     expect(await end.textContent()).to.equal('确认导入 1 个文件');
   });
 
+  it('IMP-22 a refused file of bills leaves the list when results are uploaded', async () => {
+    const page = await openImport('Lin', '?kind=bills');
+    await drop(page, { '旧账单.csv': '合作方站号,账期,租金\nNO-SUCH,2026-13,x' });
+    await page.getByRole('combobox', { name: '合作方', exact: true }).click();
+    await page.locator('.ant-select-item-option').first().click();
+    await page.getByRole('link', { name: '旧账单.csv' }).waitFor();
+    await page.getByText('1 个文件还不能导入').waitFor();
+    await page.reload();
+    await drop(page, { '回盘.csv': resultFile(large.rows) });
+    await page.getByRole('button', { name: '确认导入 1 个文件' }).waitFor();
+    expect(await page.getByText(/旧账单|还不能导入/).count()).to.equal(0);
+  });
+
+  it('USR-8 the audit log finds the entries of an order by its number, and by the reference of a transfer', async () => {
+    const idsOf = async (query: string) =>
+      (await treasury.get(`/operations?${query}`)).items.map(({ id }) => id);
+    const own = await idsOf(`target=${split.id}&subjectKind=ORDER`);
+    const { orderNo } = await treasury.get(`/payment-orders/${split.id}`);
+    const { reference } = split.rows[1]!;
+    expect(own).to.not.be.empty;
+    for (const typed of [orderNo, ` ${orderNo.toLowerCase()}`, reference, `${reference} 1月租金`])
+      expect(await idsOf(`order=${encodeURIComponent(typed)}`), typed).to.deep.equal(own);
+    for (const typed of ['RIPO-999', '%', ' '])
+      expect(await idsOf(`order=${encodeURIComponent(typed)}`), typed).to.deep.equal([]);
+  });
+
   it('IMP-53 copies and an incomplete file are not folded, and the summary says what it counts twice', async () => {
     const [whole, copied, failed] = (await system.restart(() => sendSingleTransfers(3))).rows;
     const page = await openImport('Lin');

@@ -20,7 +20,7 @@ import { PauseNotice } from '../tasks/pause-notice.tsx';
 import { useTexts } from '../texts/language.ts';
 import { countRows } from './count-rows.ts';
 import { WaitingFiles } from './import-button.tsx';
-import { awaitsColumns, STATE_TONES } from './preview.ts';
+import { awaitsColumns, countFaulty, countUnanswered, STATE_TONES } from './preview.ts';
 
 const REFRESH_MS = 5_000;
 
@@ -35,10 +35,10 @@ export function ImportsPage() {
     staleTime: 0,
     refetchInterval: REFRESH_MS,
   });
-  const counted = (title: string, rowsOf: (rows: Import['rows']) => number) => ({
+  const counted = (title: string, rowsOf: (one: Import) => number) => ({
     title,
     align: 'right' as const,
-    render: (_: unknown, one: Import) => (isBrokenOff(one) ? '–' : formats.count(rowsOf(countRows(one)))),
+    render: (_: unknown, one: Import) => (isBrokenOff(one) ? '–' : formats.count(rowsOf(one))),
   });
   return (
     <Page
@@ -116,6 +116,7 @@ export function ImportsPage() {
               if (one.replacedBy !== null) return <StateTag tone="neutral">{words.isReplaced}</StateTag>;
               if (awaitsColumns(one)) return <StateTag tone="warn">{words.awaitsColumns}</StateTag>;
               const { atBank } = countRows(one);
+              const unanswered = countUnanswered(one);
               return (
                 <>
                   <StateTag tone={one.declinedBy === null ? STATE_TONES[one.state] : 'neutral'}>
@@ -133,6 +134,9 @@ export function ImportsPage() {
                       </StateTag>
                     </div>
                   ) : null}
+                  {unanswered === 0 ? null : (
+                    <div className="soft">{words.rowsUnanswered(formats.count(unanswered))}</div>
+                  )}
                   {atBank === 0 ? null : (
                     <div className="soft">{words.rowsAtBank(formats.count(atBank))}</div>
                   )}
@@ -140,9 +144,9 @@ export function ImportsPage() {
               );
             },
           },
-          counted(words.outcomes.CREATED, (rows) => rows.CREATED),
-          counted(words.outcomes.CHANGED, (rows) => rows.CHANGED),
-          counted(words.outcomes.REFUSED, (rows) => rows.REFUSED),
+          counted(words.outcomes.CREATED, (one) => countRows(one).CREATED),
+          counted(words.outcomes.CHANGED, (one) => countRows(one).CHANGED),
+          counted(words.outcomes.REFUSED, countFaulty),
           {
             title: words.amount,
             align: 'right',

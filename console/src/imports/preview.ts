@@ -118,14 +118,26 @@ export function asksForColumns(one: Import): boolean {
 export const awaitsAnswers = ({ state, declinedBy, replacedBy, review }: Import) =>
   state === 'DONE' ? review.waiting > 0 : (declinedBy ?? replacedBy) === null;
 
-/** Whether the rows of a ledger or of mappings with this refusal only wait for the answer to a question. */
+/** Whether the rows with this refusal only wait for the answer to a question, or for a person's statement. */
 export const lacksAnswer = (one: Import, code: string | null) =>
-  (one.kind === 'stations' || one.kind === 'mappings') &&
   awaitsAnswers(one) &&
-  one.questions.some((asked) => asked.code === code && asked.answer === null);
+  (one.questions.some((asked) => asked.code === code && asked.answer === null) ||
+    (one.state === 'CHECKED' && ASKING_CODES.includes(code)));
 
 export const countUnanswered = (one: Import) =>
   one.refusals.reduce((sum, { code, rows }) => sum + (lacksAnswer(one, code) ? rows : 0), 0);
+
+/** The refused rows that no answer will settle. */
+export const countFaulty = (one: Import) => countRows(one).REFUSED - countUnanswered(one);
+
+/** Nothing of the file can be imported, and it asks nothing. */
+export const isWhollyRefused = (one: Import) =>
+  !lacksColumn(one) &&
+  (one.state === 'REFUSED' ||
+    (one.state === 'CHECKED' &&
+      !hasWork(one) &&
+      countFaulty(one) > 0 &&
+      one.questions.every(({ answer }) => answer !== null)));
 
 export const lacksStatement = ({ state, refusals }: Import) =>
   state === 'CHECKED' && refusals.some(({ code }) => ASKING_CODES.includes(code));

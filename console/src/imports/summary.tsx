@@ -27,6 +27,7 @@ import { removeFiles } from './drop/dropped-files.ts';
 import {
   awaitsAnswers,
   awaitsColumns,
+  countFaulty,
   countUnanswered,
   hasWork,
   lacksStatement,
@@ -276,7 +277,7 @@ function Totals({ one }: { one: Import }) {
   const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
   const unanswered = countUnanswered(one);
   const figures = [
-    ...Object.entries({ ...rows, REFUSED: rows.REFUSED - unanswered }).map(([outcome, count]) => [
+    ...Object.entries({ ...rows, REFUSED: countFaulty(one) }).map(([outcome, count]) => [
       words.outcomes[outcome as keyof Import['rows']],
       formats.count(count),
     ]),

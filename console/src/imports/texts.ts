@@ -236,6 +236,7 @@ export const imports = (t: Say, language: Language) => ({
   failures: t('Failed or returned', '失败或退票'),
   refusedOrAtBank: t('Refused by Rooftally or pending at the bank', '拒绝或银行处理中'),
   refusedOrUnanswered: t('Refused by Rooftally or not answered', '拒绝或待回答'),
+  rowsUnanswered: (rows: string) => t(`${counted(rows, 'row')} not answered`, `${rows} 行待回答`),
   rowsAtBank: (rows: string) => t(`${counted(rows, 'row')} pending at the bank`, `${rows} 行银行处理中`),
   repeats: (rows: string) =>
     t(

@@ -29,7 +29,7 @@ export interface SeenFile {
 /** @param files in the order of `turnOf`; those that are not ready are only checked again */
 export async function applyFiles(files: readonly SeenFile[]): Promise<void> {
   const pushes: Import[] = [];
-  /** Files of later kinds must not overtake one that has stopped. */
+  /** Files of later kinds must not overtake one that has stopped. A file that could not be imported anyway stops none. */
   let lastTurn = Infinity;
   changeDrop({ run: { done: 0, total: files.length } });
   for (const [done, { key, seen, reason }] of files.entries()) {
@@ -47,7 +47,7 @@ export async function applyFiles(files: readonly SeenFile[]): Promise<void> {
       if (isStopping() || (now.state === 'CHECKED' && !hasWork(now) && now.rows.REFUSED === 0)) continue;
       if (!isAsSeen(now, seen)) {
         changeFile(key, { note: 'changed' });
-        lastTurn = Math.min(lastTurn, turn);
+        if (isReady(seen) || isReady(now)) lastTurn = Math.min(lastTurn, turn);
       } else if (isReady(now) && turn > lastTurn) changeFile(key, { note: 'heldBack' });
       else if (isReady(now)) {
         await startImport({
@@ -63,7 +63,7 @@ export async function applyFiles(files: readonly SeenFile[]): Promise<void> {
       }
     } catch (error) {
       changeFile(key, { error });
-      lastTurn = Math.min(lastTurn, turn);
+      if (isReady(seen)) lastTurn = Math.min(lastTurn, turn);
     }
   }
   // New stations may tell whose bills a file has.

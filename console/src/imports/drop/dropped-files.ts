@@ -38,7 +38,7 @@ export interface DroppedFile extends Origin {
   readonly name: string;
   /** Lost with a reload. */
   readonly file?: File;
-  /** Equal for files that were dropped together. */
+  /** Equal for files that were dropped together, and higher for a later drop. Lost with a reload. */
   readonly dropNo?: number;
   readonly choice?: Choice;
   readonly found?: Recognition;
@@ -129,7 +129,13 @@ export function addFiles(files: readonly File[], origin: Origin = {}, choice: Ch
 /** For files that another person has uploaded. */
 export function addImports(imports: readonly Pick<Import, 'id' | 'fileName'>[]): void {
   removeFiles((one) => one.isSettled || imports.some(({ id }) => id === one.importId));
-  const added = imports.map(({ id, fileName }) => ({ key: nextKey(), name: fileName ?? id, importId: id }));
+  const dropNo = lastNo;
+  const added = imports.map(({ id, fileName }) => ({
+    key: nextKey(),
+    dropNo,
+    name: fileName ?? id,
+    importId: id,
+  }));
   changeDrop({ files: [...drop.files, ...added] });
 }
 

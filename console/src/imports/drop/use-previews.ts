@@ -6,8 +6,8 @@ import { turnOf } from '../../../../src/domain/imports/recognition.ts';
 import { type Import, type ImportKind, showImportOptions } from '../../api/client.ts';
 import { useMe } from '../../use-has-role.ts';
 import { waitsForClerk } from '../handed-over.tsx';
-import { hasOpenDifferences, hasWork, refreshOf } from '../preview.ts';
-import { changeFile, type DroppedFile } from './dropped-files.ts';
+import { hasOpenDifferences, hasWork, isWhollyRefused, refreshOf } from '../preview.ts';
+import { changeFile, type DroppedFile, readDrop, removeFiles } from './dropped-files.ts';
 
 const isOver = (one: Import): boolean =>
   one.state === 'DONE' ||
@@ -37,6 +37,19 @@ export function usePreviews(files: readonly DroppedFile[], kinds: readonly Impor
       const isSettled = isOver(one) || handedOver.some((other) => other.one === one);
       if (one.state !== 'CHECKING' && isSettled !== file.isSettled) changeFile(file.key, { isSettled });
     }
+  });
+  // A refused file leaves at the next upload, unless that has a kind that it may need, such as its stations.
+  const isLeftOver = ({ file, one }: (typeof previews)[number]) => {
+    const later = files.filter(({ dropNo = -1 }) => dropNo > (file.dropNo ?? -1));
+    const mayHelp = (other: DroppedFile) => {
+      const kind = previews.find((preview) => preview.file === other)?.one.kind;
+      return kind === undefined ? !other.isSettled : turnOf(kind) < turnOf(one.kind);
+    };
+    return isWhollyRefused(one) && later.length > 0 && !later.some(mayHelp);
+  };
+  useEffect(() => {
+    const leftOver = previews.filter(isLeftOver).map(({ file }) => file.key);
+    if (leftOver.length > 0 && readDrop().run === null) removeFiles(({ key }) => leftOver.includes(key));
   });
   return { uploaded, queries, previews, handedOver };
 }
