@@ -6,7 +6,12 @@
 import { expect } from 'chai';
 import { writeJournal } from '../../src/actions/bank/write-journal.ts';
 import { moveCutOffsTo } from '../../src/actions/ledger/jobs/move-cut-offs.ts';
-import { addMonths } from '../../src/domain/month.ts';
+import { addMonths, daysOf } from '../../src/domain/month.ts';
+import { readCompleteness, readStatementsFrom } from '../../src/store/bank/statements.ts';
+import { BankDay, BankStatementFile } from '../../src/store/entities/bank.ts';
+import { FileImport } from '../../src/store/entities/import.ts';
+import { removeOldImports } from '../../src/store/imports/old-imports.ts';
+import { insertInto } from '../../src/store/statement.ts';
 import { decideOrder } from '../support/api/approval.ts';
 import { confirmingBills } from '../support/api/confirming.ts';
 import { assertNoFindings } from '../support/checks/verify.ts';
@@ -51,6 +56,51 @@ describe('growth: rows read in the fifth year', function () {
       expect(sixtieth - second).to.be.at.most(WINDOW_ROWS + OTHER_ROWS_MAX);
       await assertNoFindings(world.store);
     });
+
+  it('RUN-35 REC-3 RET-1 ten years of bank statements and imports are read no more than three', async () => {
+    const { store } = world;
+    const accountId = '1';
+    const countAfter = async (first: number, last: number) => {
+      const periods = Array.from({ length: last - first + 1 }, (_, at) => ({
+        id: String(first + at),
+        ...daysOf(addMonths('2009-12', first + at)),
+      }));
+      const even = { accountId, opening: '0.00', closing: '0.00', isPeriodStated: 1, isComplete: 1 } as const;
+      const sums = { accountId, lineCount: 2, credits: '1.00', debits: '-1.00' };
+      const ended = {
+        partnerOrgId: '0',
+        ignoredHeadings: '[]',
+        createdBy: 'Lin',
+        fileDigest: 'a'.repeat(64),
+      };
+      await store.change(
+        insertInto(
+          BankStatementFile,
+          periods.map(({ id, ...period }) => ({ importId: id, ...period, ...even })),
+        ),
+      );
+      await store.change(
+        insertInto(
+          BankDay,
+          periods.map(({ lastDay }) => ({ day: lastDay, ...sums })),
+        ),
+      );
+      await store.change(
+        insertInto(
+          FileImport,
+          periods.map(({ id, lastDay }) => ({ id, startTime: lastDay, endTime: lastDay, ...ended })),
+        ),
+      );
+      const before = await countRowsRead(store);
+      await removeOldImports(store);
+      expect([...(await readCompleteness(store, [accountId, '2']))]).to.deep.equal([[accountId, true]]);
+      const { statements } = await readStatementsFrom(store, accountId, periods.at(-1)!.firstDay);
+      expect(statements).to.have.length(2);
+      return (await countRowsRead(store)) - before;
+    };
+    const third = await countAfter(1, 36);
+    expect(await countAfter(37, 120)).to.be.at.most(third);
+  });
 });
 
 /** @returns a function that takes some months from the cut-off to the journal, and gives the rows read for each roof */

@@ -12,7 +12,7 @@ import { isUncertain } from '../../domain/payments/results/place.ts';
 import { type Account, lockReconciliation } from '../../store/bank/accounts.ts';
 import { listBankLines, listLinesBy, type StoredLine } from '../../store/bank/lines.ts';
 import { findSentSums, listSentBills } from '../../store/bank/sent-payments.ts';
-import { listBankStatements, listDaySums } from '../../store/bank/statements.ts';
+import { readStatementsFrom } from '../../store/bank/statements.ts';
 import type { Db } from '../../store/db.ts';
 import { isoInstant } from '../../store/instant.ts';
 import { listDoubtfulDebits } from '../../store/payments/audit/failed-transfers.ts';
@@ -137,12 +137,18 @@ async function readEvidence(
   db: Db,
   accounts: readonly Account[],
   accountId: string,
-  transfers: readonly Readonly<Record<'reference' | 'sumKey' | 'sentDay', string>>[],
+  transfers: readonly Readonly<Record<'reference' | 'sumKey' | 'sentDay' | 'failedDay', string>>[],
 ) {
-  const statements = await listBankStatements(db, [accountId]);
-  if (statements.length === 0 || statements.some(({ isComplete }) => isComplete !== 1)) return null;
   const keys = [...new Set(transfers.flatMap(({ reference, sumKey }) => [reference, sumKey]))];
   const firstDay = transfers.map(({ sentDay }) => sentDay).sort()[0]!;
+  const lines = await listLinesBy(db, 'countsFor', keys);
+  const days = [
+    ...transfers.flatMap(({ sentDay, failedDay }) => [sentDay, failedDay]),
+    ...lines.map(({ day }) => day),
+  ];
+  const stored = await readStatementsFrom(db, accountId, days.sort()[0]!);
+  if (stored.statements.length === 0 || stored.statements.some(({ isComplete }) => isComplete !== 1))
+    return null;
   const debits = await listDoubtfulDebits(
     db,
     accounts.map(({ id }) => id),
@@ -155,9 +161,8 @@ async function readEvidence(
   if (Math.max(debits.length, credits.length) === LINES_MAX) return null;
   const withCents = (line: StoredLine) => ({ ...line, cents: toCents(line.amount) });
   return {
-    statements,
-    days: await listDaySums(db, accountId),
-    lines: (await listLinesBy(db, 'countsFor', keys)).map(withCents),
+    ...stored,
+    lines: lines.map(withCents),
     debits: debits.map((one) => ({ ...one, cents: -toCents(one.amount) })),
     openCredits: credits.map(withCents),
   };

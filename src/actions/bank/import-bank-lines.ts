@@ -19,11 +19,10 @@ import {
   findBankStatement,
   insertBankLines,
   insertBankStatement,
-  listBankStatements,
-  listDaySums,
   listKnownLines,
   markComplete,
   type NewBankLine,
+  readStatementsFrom,
   type StoredStatement,
 } from '../../store/bank/statements.ts';
 import { readToday } from '../../store/clock.ts';
@@ -181,10 +180,9 @@ async function* check(
   const wholeMonths = wholeMonthsOf(statement, margins.printedDay ?? today);
   if (wholeMonths !== undefined) show({ wholeMonths });
 
-  const statements = await listBankStatements(store, [accountId]);
+  const { statements, days } = await readStatementsFrom(store, accountId, statement.firstDay);
   const compared = importsIn(statement, statements);
   if (compared === null) throw statementsChanged();
-  const days = await listDaySums(store, accountId);
   const known: KnownLine[][] = [];
   for (const { day } of days)
     if (day >= statement.firstDay && day <= statement.lastDay)
@@ -306,8 +304,11 @@ async function write(
   const accountId = (statement ?? (await findBankStatement(tx, importId)))?.accountId;
   if (accountId !== undefined) await lockBankAccount(tx, accountId);
   // The check has chosen the new lines. They are right only while no other file of these days has come or gone.
-  if (statement && importsIn(statement, await listBankStatements(tx, [statement.accountId])) === compared)
-    await insertBankStatement(tx, { ...statement, importId });
+  if (statement) {
+    const { statements } = await readStatementsFrom(tx, statement.accountId, statement.firstDay);
+    if (importsIn(statement, statements) === compared)
+      await insertBankStatement(tx, { ...statement, importId });
+  }
   const stored = await findBankStatement(tx, importId);
   if (stored === null) {
     const { code, detail: message } = statementsChanged();

@@ -21,7 +21,7 @@ import { findLastJournalDays, sumJournal } from '../../store/bank/journal.ts';
 import { isJournalComplete } from '../../store/bank/journal-sources.ts';
 import { sumBankLines } from '../../store/bank/lines.ts';
 import { needsOtherSigner } from '../../store/bank/signers.ts';
-import { listBankDays, listBankStatements, type StoredStatement } from '../../store/bank/statements.ts';
+import { listBankStatements, readStatementsFrom, type StoredStatement } from '../../store/bank/statements.ts';
 import { readToday } from '../../store/clock.ts';
 import type { Db } from '../../store/db.ts';
 import { instantOrNull } from '../../store/instant.ts';
@@ -50,11 +50,11 @@ interface Known {
   readonly signOffs: readonly SignOff[];
 }
 
-async function readKnown(db: Db, accountIds: readonly string[]): Promise<Known> {
+async function readKnownOfMonth(db: Db, { id }: Account, month: string) {
   return {
     today: await readToday(db),
-    statements: await listBankStatements(db, accountIds),
-    signOffs: await listSignOffs(db, accountIds),
+    ...(await readStatementsFrom(db, id, daysOf(month).firstDay)),
+    signOffs: await listSignOffs(db, [id], month),
   };
 }
 
@@ -89,7 +89,7 @@ function monthOf(
 }
 
 export async function readBankMonth(db: Db, account: Account, month: string): Promise<BankMonth> {
-  return monthOf(account, month, await readKnown(db, [account.id]));
+  return monthOf(account, month, await readKnownOfMonth(db, account, month));
 }
 
 /** An account's months begin with its first statement; without one, with its last payment. Newest first. */
@@ -97,15 +97,10 @@ export async function listBankMonths(
   store: Store,
 ): Promise<(BankMonth & Record<'isDue' | 'isAwaited', boolean>)[]> {
   const accounts = await listAccounts(store);
-  const all = await readKnown(
-    store,
-    accounts.map(({ id }) => id),
-  );
-  const lastPaid = await findLastJournalDays(
-    store,
-    accounts.map(({ id }) => id),
-  );
-  const { today } = all;
+  const ids = accounts.map(({ id }) => id);
+  const today = await readToday(store);
+  const all = { statements: await listBankStatements(store, ids), signOffs: await listSignOffs(store, ids) };
+  const lastPaid = await findLastJournalDays(store, ids);
   const current = today.slice(0, 7);
   const months = [];
   for (const account of accounts) {
@@ -155,14 +150,8 @@ export async function readReconciliation(
   reader: string,
 ): Promise<Reconciliation> {
   const isJournaled = await isJournalComplete(db);
-  const known = await readKnown(db, [account.id]);
-  const days = await listBankDays(db, account.id);
-  const coverage = coverageOf(
-    month,
-    known.today,
-    known.statements,
-    days.map(({ day, credits, debits }) => ({ day, cents: toCents(credits) + toCents(debits) })),
-  );
+  const known = await readKnownOfMonth(db, account, month);
+  const coverage = coverageOf(month, known.today, known.statements, known.days);
   const { opening = 0n, gaps = [], differences = [], upToDay = null } = coverage ?? {};
   const missing = [...gaps, ...differences];
   const shown = ({ cents, ...period }: Gap) => ({ ...period, amount: centsText(cents) });
@@ -176,7 +165,7 @@ export async function readReconciliation(
   const { unmatched = [], matched = [] } = Object.groupBy(journal, ({ isOpen }) =>
     Number(isOpen) ? 'unmatched' : 'matched',
   );
-  const ownDays = days.filter(({ day }) => day.startsWith(month));
+  const ownDays = known.days.filter(({ day }) => day.startsWith(month));
   const [credits, debits] = [sum(ownDays, 'credits'), sum(ownDays, 'debits')];
   const cents: Record<BankFigure, bigint> = {
     opening,

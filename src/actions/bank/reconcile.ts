@@ -24,7 +24,7 @@ import {
 } from '../../store/bank/lines.ts';
 import { changeLines, saveMatches } from '../../store/bank/matches.ts';
 import { listSumsSince } from '../../store/bank/sent-payments.ts';
-import { listBankStatements } from '../../store/bank/statements.ts';
+import { readCompleteness } from '../../store/bank/statements.ts';
 import type { Store } from '../../store/store.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { forgetProvedPeriod } from '../payments/hold/bank-evidence.ts';
@@ -55,20 +55,17 @@ export async function reconcile(store: Store, stopping?: AbortSignal, accountId?
   const all = await listAccounts(store);
   const accounts = all.filter(({ id }) => id === (accountId ?? id));
   await writeJournal(store, accounts, stopping);
-  const statements = Map.groupBy(
-    await listBankStatements(
-      store,
-      accounts.map(({ id }) => id),
-    ),
-    (one) => one.accountId,
+  const isComplete = await readCompleteness(
+    store,
+    accounts.map(({ id }) => id),
   );
-  const ready = accounts.filter(({ id }) => statements.get(id)?.every(({ isComplete }) => isComplete === 1));
-  const withWork = await listAccountsWithWork(store, [...statements.keys()]);
+  const ready = accounts.filter(({ id }) => isComplete.get(id));
+  const withWork = await listAccountsWithWork(store, [...isComplete.keys()]);
   for (const account of ready.filter(({ id }) => withWork.includes(id)))
     await reconcileAccount(store, account, stopping);
   if (ready.length > 0 && !stopping?.aborted) await decideUncertainFailures(store, all);
   await forgetProvedPeriod(store);
-  return ready.length === statements.size;
+  return ready.length === isComplete.size;
 }
 
 async function reconcileAccount(store: Store, account: Account, stopping?: AbortSignal): Promise<void> {

@@ -91,7 +91,21 @@ export function followStatements(given: readonly BankStatement[], lines: readonl
 }
 
 /**
- * @param statements all of the account
+ * Finds a day before `day` from which `followStatements` needs no earlier statement or line: exactly one statement begins
+ * on it, and none that began earlier reaches it. That statement's own balance then sets the base.
+ * @param recent all statements of the account that end on or after `sinceDay`
+ * @returns the latest such day; null if there is none
+ */
+export function findFreshStart(recent: readonly Period[], sinceDay: string, day: string): string | null {
+  const has = (one: Period, own: string) => one.firstDay <= own && one.lastDay >= own;
+  const starts = recent
+    .map(({ firstDay }) => firstDay)
+    .filter((own) => own >= sinceDay && own < day && recent.filter((one) => has(one, own)).length === 1);
+  return starts.sort().at(-1) ?? null;
+}
+
+/**
+ * @param statements all of the account, or those from a fresh start before the month (`findFreshStart`)
  * @param days the sum of the stored lines of each day
  * @returns null if the month lies before or after all statements
  */

@@ -29,7 +29,7 @@ const LIKELY: Detail[][] = [['reference'], ['lastFour'], ['serialNo'], ['counter
 /**
  * A file may begin or end in the middle of a day. Only the balances tell whether an equal line of that day is another one.
  * @param lines oldest first
- * @param stored `lines` are those of the file's period; `statements` and `days` are all of the account
+ * @param stored `lines` are those of the file's period; `statements` and `days` are the account's, from a fresh start before it
  */
 export function joinStatement<Line extends FileLine>(
   file: BankStatement,

@@ -105,8 +105,12 @@ const SIGN_OFF = pick(
 );
 export type SignOff = RowOf<typeof SIGN_OFF>;
 
-export function listSignOffs(db: Db, accountIds: readonly string[]): Promise<SignOff[]> {
-  return db.many(sql`SELECT ${SIGN_OFF} FROM ${signOff} WHERE ${signOff.accountId} IN (${accountIds})`);
+/** @param month default: all months */
+export function listSignOffs(db: Db, accountIds: readonly string[], month?: string): Promise<SignOff[]> {
+  const isOfMonth = month === undefined ? sql`TRUE` : sql`${signOff.month} = ${month}`;
+  return db.many(
+    sql`SELECT ${SIGN_OFF} FROM ${signOff} WHERE ${signOff.accountId} IN (${accountIds}) AND ${isOfMonth}`,
+  );
 }
 
 export async function saveSignOff(

@@ -42,9 +42,9 @@ const SENT = sql`${pick(company, 'paymentOrderVersionId', 'projectCompanyId')}, 
     WHERE ${withdrawal.paymentOrderVersionId} = ${list.paymentOrderVersionId})) ${AS.numeric('isAtBank')}`;
 export type SentSum = RowOf<typeof SENT>;
 
-function listSums(db: Db, condition: Statement): Promise<SentSum[]> {
+function listSums(db: Db, lists: Statement, condition: Statement): Promise<SentSum[]> {
   return db.many(
-    sql`SELECT ${SENT} FROM ${list} STRAIGHT_JOIN ${company} ON ${company.paymentOrderVersionId} = ${list.paymentOrderVersionId}
+    sql`SELECT ${SENT} FROM ${lists} STRAIGHT_JOIN ${company} ON ${company.paymentOrderVersionId} = ${list.paymentOrderVersionId}
           STRAIGHT_JOIN ${order} ON ${order.id} = ${list.paymentOrderId}
           LEFT JOIN ${batch} ON ${batch.paymentOrderId} = ${list.paymentOrderId}
            AND ${batch.paymentOrderVersionId} = ${list.paymentOrderVersionId} AND ${batch.projectCompanyId} = ${company.projectCompanyId}
@@ -55,6 +55,7 @@ function listSums(db: Db, condition: Statement): Promise<SentSum[]> {
 export function listSumsSince(db: Db, { companyIds, versionIds }: Account, day: string): Promise<SentSum[]> {
   return listSums(
     db,
+    list.by('idx_payment_list_time'),
     sql`${list.createTime} >= ${day} AND ${company.projectCompanyId} IN (${companyIds})
         AND (${batch.batchNo} IS NULL OR ${batch.payingAccountId} IN (${versionIds}))`,
   );
@@ -63,7 +64,7 @@ export function listSumsSince(db: Db, { companyIds, versionIds }: Account, day: 
 /** By key; also the other sums of the same lists. */
 export async function findSentSums(db: Db, keys: readonly string[]): Promise<Map<string, SentSum>> {
   const versionIds = [...new Set(keys.flatMap((key) => SUM_KEY.exec(key)?.[1] ?? []))];
-  const found = await listSums(db, sql`${list.paymentOrderVersionId} IN (${versionIds})`);
+  const found = await listSums(db, list.by('PRIMARY'), sql`${list.paymentOrderVersionId} IN (${versionIds})`);
   return new Map(found.map((one) => [sumKeyOf(one), one]));
 }
 

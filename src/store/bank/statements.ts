@@ -1,12 +1,13 @@
 /** Stores and removes account statements, with their lines and the sums of their days (REC-2). */
 
-import type { DaySum } from '../../domain/bank/coverage.ts';
+import { type DaySum, findFreshStart } from '../../domain/bank/coverage.ts';
 import type { KnownLine } from '../../domain/bank/join-statement.ts';
 import { toCents } from '../../domain/decimal-text.ts';
 import { moneyText, sumOf } from '../../domain/money.ts';
+import { addDays } from '../../domain/month.ts';
 import type { Db } from '../db.ts';
 import { BankDay, BankLine, BankStatementFile } from '../entities/bank.ts';
-import { alias, insertInto, joined, type Picked, pick, type RowOf, sql } from '../statement.ts';
+import { AS, alias, insertInto, joined, type Picked, pick, type RowOf, sql } from '../statement.ts';
 
 const statement = alias(BankStatementFile);
 const line = alias(BankLine);
@@ -32,6 +33,45 @@ export function listBankStatements(
   return db.many(
     sql`SELECT ${STATEMENT} FROM ${statement} WHERE ${statement.accountId} IN (${accountIds})
          ORDER BY ${statement.firstDay}, ${statement.lastDay}, ${statement.importId}`,
+  );
+}
+
+/** Enough to hold the beginning of a quarter's statement. */
+const LOOK_BACK_DAYS = 100;
+
+/**
+ * The statements and days that prove an account's balances from `day` on, and its incomplete statements. Earlier years
+ * are read only if the recent statements have no fresh start.
+ */
+export async function readStatementsFrom(db: Pick<Db, 'many'>, accountId: string, day: string) {
+  const sinceDay = addDays(day, -LOOK_BACK_DAYS);
+  const recent = await db.many(
+    sql`SELECT ${STATEMENT} FROM ${statement.by('idx_bank_statement_end')} WHERE ${statement.accountId} = ${accountId}
+           AND (${statement.isComplete} = 0 OR ${statement.isComplete} = 1 AND ${statement.lastDay} >= ${sinceDay})
+         ORDER BY ${statement.firstDay}, ${statement.lastDay}, ${statement.importId}`,
+  );
+  const start = recent.every(({ isComplete }) => isComplete === 1)
+    ? findFreshStart(recent, sinceDay, day)
+    : null;
+  const statements =
+    start === null
+      ? await listBankStatements(db, [accountId])
+      : recent.filter((one) => one.firstDay >= start);
+  return { statements, days: await listBankDays(db, accountId, start ?? '') };
+}
+
+/** For each of these accounts that has a statement: whether all its statements are complete. */
+export async function readCompleteness(db: Db, accountIds: readonly string[]): Promise<Map<string, boolean>> {
+  const has = (isComplete: 0 | 1) => sql`(SELECT 1 FROM ${statement.by('idx_bank_statement_end')}
+    WHERE ${statement.accountId} = v.id AND ${statement.isComplete} = ${isComplete} LIMIT 1)`;
+  const rows = await db.many(
+    sql`SELECT v.id ${AS.text('accountId')}, ${has(0)} ${AS.numericOrNull('incomplete')}, ${has(1)} ${AS.numericOrNull('complete')}
+          FROM JSON_TABLE(${JSON.stringify(accountIds)}, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) v`,
+  );
+  return new Map(
+    rows
+      .filter(({ incomplete, complete }) => (incomplete ?? complete) !== null)
+      .map(({ accountId, incomplete }) => [String(accountId), incomplete === null]),
   );
 }
 
@@ -62,15 +102,18 @@ export function deleteBankStatement(db: Db, importId: string): Promise<void> {
 
 const DAY = pick(bankDay, 'day', 'lineCount', 'credits', 'debits');
 
-export function listBankDays(db: Pick<Db, 'many'>, accountId: string): Promise<RowOf<typeof DAY>[]> {
-  return db.many(
-    sql`SELECT ${DAY} FROM ${bankDay} WHERE ${bankDay.accountId} = ${accountId} AND ${bankDay.lineCount} > 0`,
-  );
-}
+export type StoredDay = RowOf<typeof DAY> & DaySum;
 
-export async function listDaySums(db: Pick<Db, 'many'>, accountId: string): Promise<DaySum[]> {
-  const days = await listBankDays(db, accountId);
-  return days.map(({ day, credits, debits }) => ({ day, cents: toCents(credits) + toCents(debits) }));
+export async function listBankDays(
+  db: Pick<Db, 'many'>,
+  accountId: string,
+  fromDay = '',
+): Promise<StoredDay[]> {
+  const days = await db.many(
+    sql`SELECT ${DAY} FROM ${bankDay}
+         WHERE ${bankDay.accountId} = ${accountId} AND ${bankDay.day} >= ${fromDay} AND ${bankDay.lineCount} > 0`,
+  );
+  return days.map((one) => ({ ...one, cents: toCents(one.credits) + toCents(one.debits) }));
 }
 
 export async function listKnownLines(db: Db, accountId: string, day: string): Promise<KnownLine[]> {

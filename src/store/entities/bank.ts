@@ -18,7 +18,10 @@ const day = () => p.string().columnType('char(10)');
 export const BankStatementFile = defineTable({
   name: 'BankStatementFile',
   tableName: 'bank_statement',
-  indexes: [{ name: 'idx_bank_statement_account', properties: ['accountId', 'firstDay'] }],
+  indexes: [
+    { name: 'idx_bank_statement_account', properties: ['accountId', 'firstDay'] },
+    { name: 'idx_bank_statement_end', properties: ['accountId', 'isComplete', 'lastDay'] },
+  ],
   properties: {
     importId: id().primary().autoincrement(false),
     accountId: id(),

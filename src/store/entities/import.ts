@@ -16,6 +16,7 @@ export const FileImport = defineTable({
     { name: 'idx_import_file', properties: ['fileDigest'] },
     { name: 'idx_import_push', properties: ['pushId'] },
     { name: 'idx_import_undone', properties: ['undoesImportId'] },
+    { name: 'idx_import_start', properties: ['startTime'] },
   ],
   properties: {
     id: id().primary(),

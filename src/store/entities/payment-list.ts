@@ -42,6 +42,7 @@ export const OrderBillNames = defineTable({
 export const PaymentList = defineTable({
   name: 'PaymentList',
   tableName: 'payment_list',
+  indexes: [{ name: 'idx_payment_list_time', properties: ['createTime'] }],
   properties: {
     paymentOrderVersionId: id().primary().autoincrement(false),
     paymentOrderId: id(),

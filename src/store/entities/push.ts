@@ -29,6 +29,7 @@ export const Push = defineTable({
     { name: 'idx_push_partner', properties: ['partnerOrgId', 'acceptNo'] },
     { name: 'idx_push_retention', properties: ['rowsRemovedAt', 'expiresAt', 'pushId'] },
     { name: 'idx_push_trace', properties: ['traceId'] },
+    { name: 'idx_push_retired', properties: ['partnerOrgId', 'retiredAt'] },
   ],
   properties: {
     pushId: id().primary(),

@@ -11,11 +11,14 @@ const mapping = alias(StationMappingTable, 'm');
 const BEFORE = memberText(audit.beforeState, 'paymentFlow');
 const AFTER = memberText(audit.afterState, 'paymentFlow');
 
-/** The last time that we began to pay after the partner had paid itself. Only the audit log has it. */
+/**
+ * The last time that we began to pay after the partner had paid itself. Only the audit log has it. A partner gets
+ * other entries every month, so the entries are found by their action.
+ */
 export async function findTakeover(db: Db, partnerOrgId: string) {
   const changes = await db.many(
     sql`SELECT ${pick(audit, 'id', 'actor', 'reason', 'createTime')}, ${BEFORE} ${AS.textOrNull('was')}, ${AFTER} ${AS.textOrNull('now')}
-          FROM ${audit.by('idx_audit_target')}
+          FROM ${audit.by('idx_audit_action')}
          WHERE ${audit.target} = ${partnerOrgId} AND ${is(audit.action, 'PARTNER_CHANGE')} AND ${BEFORE} <> ${AFTER}
          ORDER BY ${audit.id}`,
   );

@@ -46,7 +46,7 @@ const HAS_UNFINISHED_TASK = joined(
  */
 export async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(push, 'pushId')} FROM ${push.by('idx_push_partner')}
+    sql`SELECT ${pick(push, 'pushId')} FROM ${push.by('idx_push_retired')}
       WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND (${HAS_UNFINISHED_TASK})
      UNION
      SELECT ${handover.pushId} FROM ${handover}

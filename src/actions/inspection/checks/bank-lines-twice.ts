@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { followStatements } from '../../../domain/bank/coverage.ts';
 import { centsText } from '../../../domain/decimal-text.ts';
-import { listBankStatements, listDaySums } from '../../../store/bank/statements.ts';
+import { listBankDays, listBankStatements } from '../../../store/bank/statements.ts';
 import { BankLine, BankStatementFile } from '../../../store/entities/bank.ts';
 import { FINDINGS_LIMIT, foundOf, type Reader } from '../../../store/inspection/found.ts';
 import { alias, pick, sql } from '../../../store/statement.ts';
@@ -53,7 +53,7 @@ function listAccountsAfter(reader: Reader, id: string) {
 
 async function findMonths(reader: Reader, accountId: string): Promise<Map<string, object>> {
   const statements = await listBankStatements(reader, [accountId]);
-  const days = await listDaySums(reader, accountId);
+  const days = await listBankDays(reader, accountId);
   const isAtRest = isDeepStrictEqual(statements, await listBankStatements(reader, [accountId]));
   if (!isAtRest || statements.some(({ isComplete }) => isComplete === 0)) return new Map();
   const found = followStatements(statements, days).differences;

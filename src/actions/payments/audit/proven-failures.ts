@@ -7,7 +7,7 @@ import { dayOf } from '../../../domain/month.ts';
 import type { Concern, ProvenConcern } from '../../../domain/payments/audit/concern.ts';
 import { listAccounts } from '../../../store/bank/accounts.ts';
 import { sumPaymentsOf } from '../../../store/bank/sent-payments.ts';
-import { listBankStatements, listDaySums } from '../../../store/bank/statements.ts';
+import { readStatementsFrom } from '../../../store/bank/statements.ts';
 import { listDoubtfulDebits, listFailures } from '../../../store/payments/audit/failed-transfers.ts';
 import type { FoundConcern } from '../../../store/payments/audit/finder.ts';
 import type { Transaction } from '../../../store/transaction.ts';
@@ -62,10 +62,11 @@ async function findProven(
   if (failures.length === 0) return proven;
   const accounts = await listAccounts(tx);
   const sumKeys = [...new Set(failures.map(({ sumKey }) => sumKey))];
+  const firstDay = failures.map(({ sentDay }) => sentDay).sort()[0]!;
   const lines = await listDoubtfulDebits(
     tx,
     accounts.map(({ id }) => id),
-    failures.map(({ sentDay }) => sentDay).sort()[0]!,
+    firstDay,
     [...sumKeys, ...failures.map(({ reference }) => reference)],
     DEBITS_MAX,
   );
@@ -77,10 +78,8 @@ async function findProven(
   for (const { id: accountId, versionIds } of accounts) {
     const ofAccount = failures.filter(({ payingAccountId }) => versionIds.includes(payingAccountId));
     if (ofAccount.length === 0) continue;
-    const statements = (await listBankStatements(tx, [accountId])).filter(
-      ({ isComplete }) => isComplete === 1,
-    );
-    const days = await listDaySums(tx, accountId);
+    const { statements: stored, days } = await readStatementsFrom(tx, accountId, firstDay);
+    const statements = stored.filter(({ isComplete }) => isComplete === 1);
     for (const one of ofAccount) {
       const isBatchDebited = debitedSums.some(({ sumKey }) => sumKey === one.sumKey);
       if (isProvenFailure({ ...one, accountId, isBatchDebited }, { statements, days }, debits))

@@ -8,7 +8,7 @@ import { findUnprovedDay, lastDayToProve } from '../../../domain/payments/hold/l
 import { sha256Hex } from '../../../domain/sha256.ts';
 import { findLastOperation } from '../../../store/audit/operation-audit.ts';
 import { listAccounts, lockReconciliation } from '../../../store/bank/accounts.ts';
-import { listBankStatements, listDaySums } from '../../../store/bank/statements.ts';
+import { listBankDays, listBankStatements } from '../../../store/bank/statements.ts';
 import type { Db } from '../../../store/db.ts';
 import { findPaymentHold } from '../../../store/installation/payment-holds.ts';
 import {
@@ -57,7 +57,7 @@ export async function readBankEvidence(db: Db & Pick<Store, 'secretKeys'>) {
       accountId: id,
       holder,
       accountNo: maskedAccount(lastFour),
-      missingFromDay: findUnprovedDay(days, statements, await listDaySums(db, id)),
+      missingFromDay: findUnprovedDay(days, statements, await listBankDays(db, id)),
       openDebits: Number(open.debits),
       openAmount: moneyText(sumOf([open.amount])),
       firstOpenDay: open.day,

@@ -1,5 +1,6 @@
 /** The totals of a payment order. Reading them costs a few rows, however many bills the order has (ORD-1). */
 
+import { SESSION_STATUSES } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { OrderPaidSum, OrderVersionFigures } from '../../entities/order-figures.ts';
 import {
@@ -16,7 +17,6 @@ import {
   alias,
   insertInto,
   is,
-  isNot,
   outerAlias,
   pick,
   type RowOf,
@@ -165,13 +165,13 @@ async function deriveLocks(db: Db, orderId: string, publishedId: string, lockCou
   return { held: lockCount - Number(released) + later.held, released: Number(released) + later.released };
 }
 
+const OPEN_STATUSES = SESSION_STATUSES.filter((one) => one !== 'PUBLISHED' && one !== 'CANCELLED');
+
 /** The session that revises or submits the order now. */
 async function findOpenSession(db: Db, orderId: string): Promise<string | null> {
   const { id } = await db.one(
-    sql`SELECT MAX(${session.id}) ${AS.textOrNull('id')} FROM ${order}
-          STRAIGHT_JOIN ${session.by('idx_session_partner')} ON ${session.partnerOrgId} = ${order.partnerOrgId}
-         WHERE ${order.id} = ${orderId} AND ${session.targetPaymentOrderId} = ${order.id}
-           AND ${isNot(session.status, ['PUBLISHED', 'CANCELLED'])} AND ${session.invalidatedFlag} = 0`,
+    sql`SELECT MAX(${session.id}) ${AS.textOrNull('id')} FROM ${session.by('idx_session_invalidated')}
+         WHERE ${session.targetPaymentOrderId} = ${orderId} AND ${is(session.status, OPEN_STATUSES)} AND ${session.invalidatedFlag} = 0`,
   );
   return id;
 }
