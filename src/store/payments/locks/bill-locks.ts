@@ -44,7 +44,7 @@ export async function listLocksOf(
   const json = JSON.stringify(stationMonths.map((one) => [one.platformStationId, one.month]));
   const rows = await db.many(
     sql`SELECT asked.platformStationId ${AS.text('platformStationId')}, asked.billYearMonth ${AS.text('month')},
-            EXISTS (SELECT 1 FROM ${locks}
+            EXISTS (SELECT 1 FROM ${locks.by('idx_bill_lock_station')}
                      WHERE ${locks.platformStationId} = asked.platformStationId
                        AND ${locks.billYearMonth} = asked.billYearMonth
                        AND ${isLive(locks)}) ${AS.number('locked')}
