@@ -7,6 +7,7 @@ import { flushSync } from 'react-dom';
 import { listOwnerBalances, type OwnerBalance, showOwnerBalanceSums } from '../../api/client.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { isReady, ON_REQUEST } from '../../reports/report-parts.tsx';
+import { instantOf, nowInShanghai } from '../../shanghai-time.ts';
 import { useTexts } from '../../texts/language.ts';
 import { type OwnerFilters, useSums } from './figures.tsx';
 import { useOwners } from './owners.tsx';
@@ -70,7 +71,7 @@ export function PrintBalances({ filters }: { readonly filters: OwnerFilters }) {
 }
 
 async function loadWholeList(filters: OwnerFilters, signal: AbortSignal) {
-  const madeTime = new Date().toISOString();
+  const madeTime = instantOf(nowInShanghai());
   const { partnerOrgId, projectCompanyId } = filters;
   const { data: sums } = await showOwnerBalanceSums({
     query: { partnerOrgId, projectCompanyId },
