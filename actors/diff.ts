@@ -62,6 +62,7 @@ import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 import { closeSegments } from './diff/close-segments.ts';
 import { askAboutDeductions } from './diff/follow-deductions.ts';
+import { followPeriods } from './diff/follow-periods.ts';
 import { followSides } from './diff/follow-sides.ts';
 import { lockPlatformStations, readPlatformSides } from './diff/read-platform-sides.ts';
 import { lockStations, readSides, type StationSides, type StationWithMapping } from './diff/read-sides.ts';
@@ -115,11 +116,14 @@ class DiffActor implements StageHandler {
     const read = await lockAndReadSides(tx, task.partnerOrgId, request);
     const { terms } = read;
 
-    // Rare: stations that cannot be compared get a failed task of their own. Normally `sides` has an entry for each
-    // station, with the partner's bills and ours.
-    const { sides, toSetAside, failure } = await separateIncomparable(tx, request, read);
+    // Rare: stations that cannot be compared get a failed task of their own. Normally `comparable` has an entry for
+    // each station, with the partner's bills and ours.
+    const { comparable, toSetAside, failure } = await separateIncomparable(tx, request, read);
     if (failure !== null) return { kind: 'failed', failure };
     await setAside(tx, task, request, toSetAside);
+
+    // Special case: rents that differ only because the partner has rounded a whole period once. This may add months.
+    const sides = await followPeriods(tx, terms, comparable);
 
     // 2. Write one difference for each station and month: the partner's amounts minus ours (`compareSides` in
     //    `src/domain/ledger/difference.ts`). If the partner's terms say so, bills that equal ours are verified first.
@@ -394,7 +398,7 @@ async function separateIncomparable(
   const doAllFailAlike =
     incomparable.length === stations.length && toSetAside.length > 0 && haveSameReason(toSetAside);
   return {
-    sides: sides.filter((side) => !incomparable.some(({ station }) => station === side.station.entry)),
+    comparable: sides.filter((side) => !incomparable.some(({ station }) => station === side.station.entry)),
     toSetAside,
     failure: doAllFailAlike ? failureOf(toSetAside) : null,
   };

@@ -22,7 +22,7 @@ export async function followSides(
   sides: readonly StationSides[],
 ): Promise<void> {
   const bills = sides.flatMap(({ platformStationId, months, platformBills }) =>
-    months.flatMap(({ billYearMonth, bill }) => {
+    months.flatMap(({ billYearMonth, bill, rounding }) => {
       if (bill?.paymentBasis !== 'RENT') return [];
       // A bill that we have entered has no other side (OWE-15).
       const isOurs = Number(bill.isEnteredByUs) === 1 || bill.ourAmounts !== null;
@@ -31,7 +31,7 @@ export async function followSides(
       const ours = own
         ? { rent: own.rent, deduction: own.statedDeduction, freeze: own.statedFreeze }
         : NOTHING_OF_OURS;
-      return { ...bill, ours, isOurs, platformStationId };
+      return { ...bill, ours, isOurs, rounding, platformStationId };
     }),
   );
   if (bills.length === 0) return;
@@ -42,9 +42,10 @@ export async function followSides(
       .map(({ billId, ours }) => ({ partnerBillId: billId, ourAmounts: ours })),
   );
 
-  const { differing = [], equal = [] } = Object.groupBy(bills, (bill) =>
-    paysDifferently(bill, bill.ours, tolerance) ? 'differing' : 'equal',
-  );
+  const { differing = [], equal = [] } = Object.groupBy(bills, (bill) => {
+    const ours = bill.rounding === 'MATCHES' ? { ...bill.ours, rent: bill.rent } : bill.ours;
+    return paysDifferently(bill, ours, tolerance) ? 'differing' : 'equal';
+  });
   // Once the partner pays by itself, a paid bill's status no longer says that it is paid (FLW-2).
   const paid = differing.filter(
     ({ paymentStatus, paidAmount, partnerQueryStatus }) =>
@@ -57,6 +58,7 @@ export async function followSides(
   const asked = paid.filter((bill) => {
     const was = former.get(bill.billId);
     if (was === undefined) return false;
+    if (bill.rounding === 'ENDED') return true;
     return bill.isOurs
       ? hasChanged(bill, [was.partnerRent, was.partnerDeduction, was.partnerFreeze])
       : hasChanged(bill.ours, [was.platformRent, was.platformDeduction, was.platformFreeze]);

@@ -80,6 +80,8 @@ export interface ComparedMonth {
   readonly bill: PartnerBillSide | null;
   /** Null if the request does not come from a push. */
   readonly rowNo: number | null;
+  /** MATCHES: the rents differ only by the rounding of a period. ENDED: they did so until now (DIF-18). */
+  readonly rounding?: 'MATCHES' | 'ENDED';
 }
 
 /** A station with both sides of the months to compare, and with our accounts. */

@@ -21,9 +21,9 @@ export async function verifyByRule(
 ): Promise<readonly StationSides[]> {
   if (paymentFlow !== 'ENABLED' || autoVerifyUpTo === null) return sides;
   const candidates = sides.flatMap(({ platformStationId, months, platformBills }) =>
-    months.flatMap(({ billYearMonth, bill }) =>
+    months.flatMap(({ billYearMonth, bill, rounding }) =>
       bill?.partnerQueryStatus === 'NOT_VERIFIED' &&
-      isWithinRule(bill, platformBills.get(billYearMonth) ?? null, autoVerifyUpTo)
+      isWithinRule(bill, platformBills.get(billYearMonth) ?? null, autoVerifyUpTo, rounding === 'MATCHES')
         ? [
             {
               partnerOrgId,

@@ -73,7 +73,7 @@ async function withCompaniesOfMonths(
 function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMonth): DifferenceRow {
   const { billYearMonth, bill } = month;
   const platformBill = side.platformBills.get(billYearMonth) ?? null;
-  const compared = bill === null ? undefined : comparedAmountsOf(bill);
+  const compared = bill === null ? undefined : comparedAmountsOf(bill, month.rounding === 'MATCHES');
   const comparison = compareSides(bill, platformBill, terms.tolerance, compared);
   return {
     partnerOrgId: terms.partnerOrgId,

@@ -38,6 +38,7 @@ import type { Transaction } from '../../store/transaction.ts';
 import { newTraceId } from '../../telemetry/tracing/trace-id.ts';
 import { bookWithdrawalsAtEnd } from '../statements/book-bills.ts';
 import { afterBillChange } from './after-change.ts';
+import { comparePeriodsAgain } from './compare-periods-again.ts';
 import { readPlatformBillState, refuseFaults } from './platform-bill-state.ts';
 import { applyPlatformBills, requestComparisons } from './write-platform-bills.ts';
 
@@ -164,6 +165,10 @@ async function withdraw(
   await bookWithdrawalsAtEnd(tx, diffIds);
   const billIds = bills.map((bill) => bill.partnerBillId);
   await deletePartnerBills(tx, billIds, diffIds);
+  await comparePeriodsAgain(
+    tx,
+    bills.filter(isMapped).map((bill) => bill.platformStationId),
+  );
   await forgetCarriedSums(
     tx,
     'partner',

@@ -36,6 +36,7 @@ import { listPlatformStationIds } from '../../store/stations/station-mapping-cha
 import type { Store } from '../../store/store.ts';
 import { guardFromMonth, lockGuards, NO_MONTH } from '../../store/tasks/guards.ts';
 import type { Transaction } from '../../store/transaction.ts';
+import { comparePeriodsAgain } from '../ledger/compare-periods-again.ts';
 import { type Followed, followPlans } from './planned-bills.ts';
 
 export interface PlanRequest {
@@ -100,6 +101,7 @@ export async function changePlans(
       reason: author.reason,
     })),
   );
+  await comparePeriodsAgain(tx, idsOf(made));
   const excused = made.flatMap(({ platformStationId, before, after }) => {
     const roof = roofs.get(platformStationId);
     const entered = { platformStationId, actor: author.actor, note: author.reason };

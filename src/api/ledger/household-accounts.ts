@@ -40,7 +40,10 @@ export const listHouseholdAccountsRoute = list('GET /household-accounts', {
         .nullable()
         .meta({ description: 'The last month that is due. Null: no month is due.' }),
       openingBalance: money,
-      ourRent: money.meta({ description: 'The rent of our own bills up to the cut-off month.' }),
+      ourRent: money.meta({
+        description:
+          'The rent of our own bills up to the cut-off month, with the accepted rounding of whole periods.',
+      }),
       deductions: money,
       paid: money.meta({
         description: 'The amount paid for all months, including unmatched payments that await a decision.',

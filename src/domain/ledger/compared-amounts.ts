@@ -10,8 +10,13 @@ export interface ComparedBill {
   readonly comparesDeductions: number | boolean;
 }
 
-/** The amounts that decide whether the bill matches ours (DIF-7). */
-export function comparedAmountsOf({ paymentBasis, comparesDeductions }: ComparedBill): readonly Compared[] {
+/**
+ * The amounts that decide whether the bill matches ours (DIF-7).
+ * @param isRounded the rents differ only by the rounding of a period (DIF-18)
+ */
+export function comparedAmountsOf(bill: ComparedBill, isRounded = false): readonly Compared[] {
+  if (isRounded) return comparedAmountsOf(bill).filter((name) => name !== 'rent');
+  const { paymentBasis, comparesDeductions } = bill;
   if (paymentBasis === 'RENT') return COMPARED_AMOUNTS;
   return comparesDeductions ? ['rent', 'freeze', 'deduction'] : ['rent'];
 }

@@ -25,7 +25,12 @@ export const VERIFICATIONS = ['NOT_VERIFIED', ...VERDICTS] as const;
 export type Verification = (typeof VERIFICATIONS)[number];
 
 /** Why a bill has lost its verification. */
-export const LOST_VERIFICATIONS = ['PUSHED_AGAIN', 'PLATFORM_BILL_CHANGED', 'BASIS_CHANGED'] as const;
+export const LOST_VERIFICATIONS = [
+  'PUSHED_AGAIN',
+  'PLATFORM_BILL_CHANGED',
+  'BASIS_CHANGED',
+  'PERIOD_CHANGED',
+] as const;
 export type LostVerification = (typeof LOST_VERIFICATIONS)[number];
 
 /** A push that repeats all these values leaves the bill unchanged (VER-12). */
@@ -102,15 +107,17 @@ export function faultOfVerdict(requested: VerdictRequest, bill: BillToVerify | n
 /**
  * Whether the partner's own amounts allow an automatic verification. Neither its tolerance nor a raise or cut applies
  * (VER-13).
+ * @param isRounded the rents differ only by the rounding of a period (DIF-18)
  */
 export function isWithinRule(
   theirs: SideAmounts & ComparedBill,
   ours: SideAmounts | null,
   upTo: string,
+  isRounded = false,
 ): boolean {
   const limited = theirs.paymentBasis === 'RENT' ? theirs.rent : theirs.preRent;
   return (
-    compareSides(theirs, ours, '0', comparedAmountsOf(theirs)).status === 'MATCHED' &&
+    compareSides(theirs, ours, '0', comparedAmountsOf(theirs, isRounded)).status === 'MATCHED' &&
     amount(limited).lessThanOrEqualTo(amount(upTo))
   );
 }

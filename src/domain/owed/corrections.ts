@@ -9,6 +9,7 @@
 
 import type { MonthAmount } from '../ledger/earned-sums.ts';
 import { isAgreed } from '../ledger/earnings.ts';
+import { ROUNDING_MAX } from '../ledger/period-rounding.ts';
 import { countedOf, type OurAmounts } from '../ledger/worth.ts';
 import { type Amount, amount, sumOf } from '../money.ts';
 import { ownerIn } from '../overview/roof-periods.ts';
@@ -40,14 +41,15 @@ export interface BillDifference {
 
 /**
  * Compares a rent-based bill with our own bill, by rent less deduction. Null if they agree within the rounding
- * allowance, or cannot be compared.
+ * allowance or within the rounding of a period (DIF-18), or cannot be compared.
  * @param figures the figures to compare: the partner's own, or those that the clerk has chosen to pay
  */
 export function findDifference(books: RoofBooks, bill: RoofBill, figures: OurAmounts): BillDifference | null {
   const ours = ourBillOf(books, bill);
   if (bill.paymentBasis !== 'RENT' || ours === undefined) return null;
   const difference = netOf(figures).minus(netOf(ours));
-  if (difference.abs().lessThanOrEqualTo(allowanceOf(books, bill))) return null;
+  if ([allowanceOf(books, bill), ROUNDING_MAX].some((limit) => difference.abs().lessThanOrEqualTo(limit)))
+    return null;
   return {
     bill,
     direction: difference.isNegative() ? 'LESS' : 'MORE',

@@ -5,6 +5,7 @@
  * The owner's account alone would not show this money as overpaid. If a rent-based bill (one that pays its own month's
  * rent) is paid, the account treats that bill's rent as earned until a clerk reviews the bill again.
  */
+import { ROUNDING_MAX } from '../ledger/period-rounding.ts';
 import { type Amount, amount, maxOfZeroAnd, moneyText, sumOf } from '../money.ts';
 import { daysOf } from '../month.ts';
 import { lastDayOf, type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
@@ -62,7 +63,9 @@ export function listUndecidedAfterEnd(books: RoofBooks, rows: readonly PlanRow[]
   return listPaid(books, (of) => ofMapping(of) ?? ofLease(of)).flatMap((one) => {
     const bill = billOf(books, one);
     const hasOurBill = one.isWhole && amount(ourBillOf(books, one)?.rent).greaterThan(0);
-    const lacksVerdict = bill?.paymentBasis === 'RENT' && bill.verdict === 'NOT_VERIFIED';
+    // The last month may carry the rounding of its period (DIF-18).
+    const isRounding = !one.isWhole && amount(one.amount).lessThanOrEqualTo(ROUNDING_MAX);
+    const lacksVerdict = bill?.paymentBasis === 'RENT' && bill.verdict === 'NOT_VERIFIED' && !isRounding;
     return hasOurBill || lacksVerdict ? { ...one, hasOurBill } : [];
   });
 }

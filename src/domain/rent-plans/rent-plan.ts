@@ -138,9 +138,24 @@ function partsOf(rows: readonly PlanRow[], month: string) {
 /** A month is a twelfth, and a broken month goes by its days. It is rounded once, half up. Null if no row has a day in it. */
 export function rentOfMonth(rows: readonly PlanRow[], month: string): string | null {
   const parts = partsOf(rows, month);
-  if (parts.length === 0) return null;
-  const sum = parts.reduce((total, part) => total.plus(yearlyRentOf(part).times(part.days)), amount(null));
-  return moneyText(sum.dividedBy(12 * parts[0]!.monthDays));
+  return parts.length === 0 ? null : rentOfParts(parts);
+}
+
+/** The rent of several months, rounded once for all of them. */
+export function exactRentOfMonths(rows: readonly PlanRow[], months: readonly string[]): string {
+  return rentOfParts(months.flatMap((month) => partsOf(rows, month)));
+}
+
+/** Divisible by 28, 29, 30 and 31. */
+const COMMON_DAYS = 377_580;
+
+/** It divides only once, because a sum of rounded quotients could fall just short of half a fen. */
+function rentOfParts(parts: ReturnType<typeof partsOf>): string {
+  const sum = parts.reduce(
+    (total, part) => total.plus(yearlyRentOf(part).times(part.days * (COMMON_DAYS / part.monthDays))),
+    amount(null),
+  );
+  return moneyText(sum.dividedBy(12 * COMMON_DAYS));
 }
 
 /** Null unless the lease has some days of the month, but not all. */

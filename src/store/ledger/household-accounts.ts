@@ -1,6 +1,8 @@
 /** The list of households' accounts, one for each period of a mapping. Its figures are those of the check of proposals (AMT-7). */
 import { periodsOf, splitsPayments } from '../../domain/ledger/books-by-period.ts';
 import { type PeriodBooks, sumByToday } from '../../domain/ledger/earned-sums.ts';
+import { isAgreed } from '../../domain/ledger/earnings.ts';
+import { differsSlightly } from '../../domain/ledger/period-rounding.ts';
 import { shanghaiMonth } from '../../domain/month.ts';
 import { changeAfter } from '../../domain/stations/periods.ts';
 import { readMonthTimeMs } from '../clock.ts';
@@ -14,6 +16,7 @@ import { AS, alias, is, pick, type Statement, sql } from '../statement.ts';
 import { listCompanyChanges, listOwnerChanges } from '../stations/periods.ts';
 import { listCompanies } from '../stations/project-companies.ts';
 import { findPartnerTerms } from './difference-inputs.ts';
+import { readRoundedMonths } from './period-rents.ts';
 import { readStationBooks, type StoredBooks } from './station-books.ts';
 
 const item = alias(StationSelectionItem, 'item');
@@ -40,7 +43,8 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
     if (terms === null) continue;
     const cycleMonth = terms.cycleMonth ?? currentMonth;
     const stationIds = ofPartner.map((one) => one.platformStationId);
-    booksOfPartners.set(partnerOrgId, await readStationBooks(db, { ...terms, cycleMonth }, stationIds));
+    const books = await readStationBooks(db, { ...terms, cycleMonth }, stationIds);
+    booksOfPartners.set(partnerOrgId, await withRoundedRents(db, partnerOrgId, books));
   }
   const items = [];
   for (const { id, ...household } of households) {
@@ -55,6 +59,29 @@ export async function listHouseholdAccounts(db: Db, filter: HouseholdFilter, pag
     }
   }
   return { items, nextCursor };
+}
+
+/** The rounding of a period counts as our rent once its RENT bill is verified or paid, as in the owner's account (DIF-18). */
+async function withRoundedRents(db: Db, partnerOrgId: string, all: ReadonlyMap<string, StoredBooks>) {
+  const agreedRentOf = ({ bills }: StoredBooks, month: string) =>
+    bills.find((bill) => bill.month === month && bill.paymentBasis === 'RENT' && isAgreed(bill))?.rent ??
+    null;
+  const stationIds = [...all].flatMap(([id, books]) =>
+    books.ourRents.some((one) =>
+      differsSlightly({ theirs: agreedRentOf(books, one.month), ours: one.amount }),
+    )
+      ? id
+      : [],
+  );
+  const result = new Map(all);
+  for (const [id, rounded] of await readRoundedMonths(db, partnerOrgId, stationIds)) {
+    const books = all.get(id)!;
+    const ourRents = books.ourRents.map((one) =>
+      rounded.has(one.month) ? { ...one, amount: agreedRentOf(books, one.month) ?? one.amount } : one,
+    );
+    result.set(id, { ...books, ourRents });
+  }
+  return result;
 }
 
 async function findHouseholds(db: Db, filter: HouseholdFilter, page: IdPageRequest) {

@@ -259,7 +259,8 @@ export async function resetVerification(
   if (billIds.length === 0) return;
   const isMarked = why === 'PUSHED_AGAIN' ? sql`AND ${bills.reverifyFlag} = 1` : sql``;
   // A push has kept the accepted amounts already, and those of another basis do not count.
-  const accepted = why === 'PLATFORM_BILL_CHANGED' ? acceptedBeforeChange(bills) : bills.acceptedAmounts;
+  const accepted =
+    why === 'PUSHED_AGAIN' || why === 'BASIS_CHANGED' ? bills.acceptedAmounts : acceptedBeforeChange(bills);
   // `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values.
   await db.change(sql`UPDATE ${bills.by('PRIMARY')}
       SET ${bills.acceptedAmounts} = ${accepted},

@@ -7,6 +7,7 @@
 
 import { BEFORE_FIRST_ID } from '../../../domain/ids.ts';
 import { isPayableStatus } from '../../../domain/ledger/payment-status.ts';
+import { differsSlightly } from '../../../domain/ledger/period-rounding.ts';
 import { addMonths } from '../../../domain/month.ts';
 import { readObstacles } from '../../../domain/obstacles/obstacles.ts';
 import {
@@ -31,6 +32,7 @@ import { FIRST_OWNER } from '../../../domain/stations/periods.ts';
 import type { Db } from '../../../store/db.ts';
 import type { AuditPlan } from '../../../store/entities/payment.ts';
 import { listPartnersWithProposals } from '../../../store/ledger/checked-stations.ts';
+import { readRoundedMonths } from '../../../store/ledger/period-rents.ts';
 import { findPartner } from '../../../store/partners/partners.ts';
 import { listAudits, readTerms } from '../../../store/payments/audit/audits.ts';
 import {
@@ -290,14 +292,24 @@ async function askQuestions(db: Db, bills: readonly AuditedBill[]): Promise<Conc
     db,
     bills.map((bill) => bill.platformStationId),
   );
+  const rounded = await findRoundedBills(db, bills);
   return bills.flatMap((bill) =>
     askAboutBill(
-      bill,
+      { ...bill, roundedRent: rounded.has(bill) ? bill.theirRent : null },
       entriesOf.get(bill.orderBillId) ?? [],
       lastOf(bill),
       plans.get(bill.platformStationId),
     ),
   );
+}
+
+/** The status MATCHED does not tell rounding from the partner's tolerance, which does not apply here (AUD-6). */
+async function findRoundedBills(db: Db, bills: readonly AuditedBill[]): Promise<Set<AuditedBill>> {
+  const differing = bills.filter((bill) => differsSlightly({ theirs: bill.theirRent, ours: bill.ourRent }));
+  if (differing.length === 0) return new Set();
+  const stationIds = differing.map((bill) => bill.platformStationId);
+  const rounded = await readRoundedMonths(db, differing[0]!.partnerOrgId, stationIds);
+  return new Set(differing.filter((bill) => rounded.get(bill.platformStationId)?.has(bill.billYearMonth)));
 }
 
 /** A proposal also pays the months since the last paid bill, so their rents count for it. */

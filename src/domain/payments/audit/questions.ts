@@ -19,6 +19,8 @@ export interface Standing
   readonly orderBillId: string;
   readonly billYearMonth: string;
   readonly warnings: number | null;
+  /** The partner's rent, if it differs from ours only by the rounding of a period (DIF-18). */
+  readonly roundedRent?: string | null;
 }
 
 /** Our bill now, and before a person raised it after the partner's had come. `withheld` is deducted or frozen. */
@@ -49,8 +51,9 @@ export function askAboutBill(
     .map((answer) => ({ ...NO_DETAILS, orderBillId: bill.orderBillId, ...answer }));
 }
 
-function askAboutAmount({ theirs: now, ours: was }: Standing): Answer | null {
-  return now === was
+function askAboutAmount({ theirs: now, ours: was, ourRent, roundedRent }: Standing): Answer | null {
+  const rounding = amount(roundedRent ?? ourRent).minus(amount(ourRent));
+  return now === was || (!rounding.isZero() && amount(now).minus(amount(was)).equals(rounding))
     ? null
     : { reason: 'DIFFERS_FROM_BOOKS', cause: 'NET_RENT', fact: `${was} ${now}`, was, now };
 }

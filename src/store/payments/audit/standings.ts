@@ -71,6 +71,7 @@ const LAST_AUDITED = sql`IF((SELECT 1 ${EARLIER_BILLS} LIMIT 1), (SELECT CONCAT(
   ORDER BY ${former.platformStationId} DESC, ${former.billYearMonth} DESC, ${former.partnerOrgId} DESC LIMIT 1), NULL)`;
 
 const STANDING = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerBillId', 'platformStationId', 'billYearMonth')},
+  ${pick(bill, 'partnerOrgId')}, ${books.partnerRent} ${AS.textOrNull('theirRent')},
   ${pick(keptNames, 'payeeId', 'ownerId', 'householdName')}, ${keptNames.rent.as('keptRent')}, ${pick(partnerBill, 'paymentBasis')},
   ${pick(payee, 'holder', 'lastFour', 'enteredBy', 'decidedBy', 'warnings')}, ${LAST_AUDITED} ${AS.textOrNull('lastAudited')},
   IF(${partnerBill.ourAmounts} IS NULL, ${books.partnerRent} - ${books.partnerDeduction} - ${books.partnerFreeze},
