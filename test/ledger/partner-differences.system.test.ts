@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { type Office, openOffice } from '../owed/decisions-set-up.ts';
 import { ask } from '../support/worlds/payments.ts';
+import { acceptPush } from '../support/worlds/stages.ts';
 
 describe('ledger: the work list of differences', () => {
   let office: Office;
@@ -23,11 +24,13 @@ describe('ledger: the work list of differences', () => {
     await home.setOurRents({ 9: 50 });
     await home.push({
       5: [108.33, null],
-      7: [116.67, null],
       8: [101, null],
       9: [50, null, 5],
       11: [7, null],
     });
+    const withPanels = { bill_year_month: '2025-07', rent: '116.67', sharing_block_count: 28 };
+    await acceptPush(office.world.store, home.partnerOrgId, [{ mapping: home.mapping, bills: [withPanels] }]);
+    await home.drain();
     await home.judge([7], 'VERIFIED', 'PLATFORM');
     await home.pay();
     const path = `/partner-differences?partnerOrgId=${home.partnerOrgId}` as const;
@@ -44,7 +47,7 @@ describe('ledger: the work list of differences', () => {
       '7.00||7.00||我方没有该账期的账单。',
       '50.00|50.00|0.00||账单抵扣比我方多 ¥5.00。',
       '101.00|108.33|-7.33|26 块 × 50 元 ÷ 12 = 108.33|账单租金比我方少 ¥7.33。',
-      '116.67|108.33|8.34|26 块 × 50 元 ÷ 12 = 108.33|账单租金比我方多 ¥8.34。相当于按 28 块组件计算，我方租约为 26 块。',
+      '116.67|108.33|8.34|26 块 × 50 元 ÷ 12 = 108.33|账单租金比我方多 ¥8.34。账单按 28 块组件计算，我方租约为 26 块。',
     ]);
     const { items } = await office.get(`${path}&unpaid=true`);
     expect(items.map((one) => one.billYearMonth)).to.deep.equal(['2025-11', '2025-09', '2025-08']);

@@ -1,6 +1,7 @@
 /** Says in what a partner's bill differs from ours, for the clerk and for the partner (VER-30, VER-32). */
 import { amount, moneyText, sumOf } from '../money.ts';
-import { type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
+import { daysOf } from '../month.ts';
+import { brokenMonthOf, type PlanRow, rentOfMonth } from '../rent-plans/rent-plan.ts';
 import type { Text } from '../text.ts';
 import { joinSentences } from '../text.ts';
 import { type Compared, type ComparedBill, comparedAmountsOf, suffixOf } from './compared-amounts.ts';
@@ -10,6 +11,8 @@ export type ComparedSides = ComparedBill &
   Readonly<Record<`diff${Capitalize<Compared>}` | 'partnerRent' | 'platformRent', string>> & {
     readonly status: DifferenceStatus;
     readonly billYearMonth: string;
+    /** The number of panels that the partner's bill states. */
+    readonly sharingBlockCount: number | null;
   };
 
 const AMOUNT_WORDS: Readonly<Record<Compared, Text>> = {
@@ -31,7 +34,10 @@ export function causeOfDifference(bill: ComparedSides, plan: readonly PlanRow[] 
       const sentence = difference.isPositive()
         ? { en: `The billed ${en} is ${yuan} above ours.`, zh: `账单${zh}比我方多 ${yuan}。` }
         : { en: `The billed ${en} is ${yuan} below ours.`, zh: `账单${zh}比我方少 ${yuan}。` };
-      return [sentence, ...(name === 'rent' ? explainByPanels(bill, plan) : [])];
+      return [
+        sentence,
+        ...(name === 'rent' ? [...explainByPanels(bill, plan), ...explainByDays(bill, plan)] : []),
+      ];
     }),
   );
 }
@@ -55,21 +61,35 @@ export function totalOfMonths(
   };
 }
 
-/** A sentence if our price gives exactly the partner's rent for another number of panels. */
+/** A sentence about the panels, but only if the bill states their number. Many causes give the same amount. */
 function explainByPanels(
+  { billYearMonth, partnerRent, platformRent, sharingBlockCount: panels }: ComparedSides,
+  plan: readonly PlanRow[],
+): Text[] {
+  const row = plan.find((one) => rentOfMonth([one], billYearMonth) === platformRent);
+  if (row?.panels == null || panels === null) return [];
+  if (rentOfMonth([{ ...row, panels }], billYearMonth) !== partnerRent) return [];
+  return [
+    {
+      en: `The bill has a panel count of ${panels}; our lease has ${row.panels}.`,
+      zh: `账单按 ${panels} 块组件计算，我方租约为 ${row.panels} 块。`,
+    },
+  ];
+}
+
+/** A sentence if the lease has only some days of the month, and the bill has exactly the rent of all days. */
+function explainByDays(
   { billYearMonth, partnerRent, platformRent }: ComparedSides,
   plan: readonly PlanRow[],
 ): Text[] {
   const row = plan.find((one) => rentOfMonth([one], billYearMonth) === platformRent);
-  if (row?.panels == null || amount(platformRent).isZero()) return [];
-  const panels = amount(partnerRent).times(row.panels).dividedBy(platformRent).round().toNumber();
-  // No rent or a multiple of ours is more likely about months than about panels.
-  if (panels % row.panels === 0 || rentOfMonth([{ ...row, panels }], billYearMonth) !== partnerRent)
-    return [];
+  const leased = brokenMonthOf(plan, billYearMonth);
+  if (row === undefined || leased === null) return [];
+  if (rentOfMonth([{ ...row, ...daysOf(billYearMonth) }], billYearMonth) !== partnerRent) return [];
   return [
     {
-      en: `It corresponds to a panel count of ${panels}; our lease has ${row.panels}.`,
-      zh: `相当于按 ${panels} 块组件计算，我方租约为 ${row.panels} 块。`,
+      en: `It equals the rent of a whole month; our lease covers ${leased.days} of the ${leased.of} days.`,
+      zh: `该金额等于整月租金，而我方租约只含该月 ${leased.of} 天中的 ${leased.days} 天。`,
     },
   ];
 }
