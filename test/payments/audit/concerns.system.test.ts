@@ -125,6 +125,26 @@ describe('the concerns of an audit', () => {
     ]);
   });
 
+  it('AUD-1 VER-20 a rent is unusual by the amount that is paid, whichever side has the extra digit', async () => {
+    await home.receive({ 3: RENT, 4: RENT, 5: RENT });
+    await home.setOurRents({ 6: 132.2, 7: 1322, 8: 132.2 });
+    await home.push({ 6: [1322, null], 7: RENT, 8: [1322, null] });
+    await home.judge([6, 7], 'VERIFIED', 'PLATFORM');
+    await home.judge([8]);
+    await home.overwrite(8, { cutTo: '132.20' });
+    const bills = await (await submit(6, 7, 8)).bills('concern=UNUSUAL_RENT');
+    expect(bills.map((one) => one.billYearMonth)).to.deep.equal(['2025-07']);
+  });
+
+  it('AUD-1 the partner’s high rent is not unusual if its proposal pays only our rent', async () => {
+    home = await makeHousehold(office.world, { paymentBasis: 'PROPOSAL' });
+    await home.receive({ 4: [100, 0], 5: [100, 0], 6: [100, 0] });
+    await home.setOurRents({ 7: 100 });
+    await home.push({ 7: [1000, 400] });
+    await home.judge([7]);
+    expect(await (await submit(7)).reasons()).to.deep.equal(['VERIFIED_DESPITE_DIFFERENCE']);
+  });
+
   /** The partner bills the third quarter in one row for September, which is paid. */
   async function payQuarterAsSeptember() {
     await home.setOurRents({ 6: 100, 7: 100, 8: 100, 9: 100, 10: 100 });
