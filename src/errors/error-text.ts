@@ -59,6 +59,11 @@ export function hideCredentials(text: string): string {
     .replace(/([?&][\w-]*(?:pass(?:word|wd)?|pwd|auth|secret|token|key)=)[^&\s]+/gi, '$1…');
 }
 
+/** @returns the command that the access rules of Redis have refused, such as `info`; null for any other error */
+export function findForbiddenCommand({ message }: Error): string | null {
+  return FORBIDDEN_COMMAND.exec(message)?.[1] ?? null;
+}
+
 /**
  * Numbers of database errors whose messages quote names of tables, columns, users and databases, but never a value:
  * access denied (1044, 1045, 1130, 1698), unknown name (1049, 1054, 1146), missing value (1048, 1364), table full
@@ -71,6 +76,8 @@ const NAMES_ONLY: ReadonlySet<unknown> = new Set([
 const NAME_AT_END = /(?: for | in value for )(?:key|column|table) ['`][\w$.`-]+['`](?: at row \d+)?\.?$/;
 /** A name from our own source code: `(reading 'length')`. */
 const NAME_IN_SOURCE = /\((?:reading|setting) '[\w$]+'\)$/;
+/** A command that the access rules of Redis forbid. Redis names it from its own table, without arguments. */
+const FORBIDDEN_COMMAND = /no permissions to run the '([\w|.-]+)' command[^'"`\n]*$/;
 /**
  * From the first opening quotation mark to the last closing one, because a value may contain quotation marks itself.
  */
@@ -94,7 +101,8 @@ function withoutValues(thrown: unknown): string {
   // `message` may begin with the whole statement.
   const text = typeof sqlMessage === 'string' ? sqlMessage : thrown.message;
   if (NAMES_ONLY.has(errno)) return firstLine(text);
-  const name = (NAME_AT_END.exec(text) ?? NAME_IN_SOURCE.exec(text))?.[0] ?? '';
+  const name =
+    (NAME_AT_END.exec(text) ?? NAME_IN_SOURCE.exec(text) ?? FORBIDDEN_COMMAND.exec(text))?.[0] ?? '';
   const beforeName = BARE_VALUES.reduce(
     (rest, [pattern, replacement]) => rest.replace(pattern, replacement),
     text.slice(0, text.length - name.length),

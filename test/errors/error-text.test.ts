@@ -59,6 +59,12 @@ describe('texts of errors', () => {
       new Error("ERR unknown command 'AUTH', with args beginning with: 'default' 'Zhang' "),
       "ERR unknown command '…' ",
     ],
+    ...[
+      "NOPERM User a has no permissions to run the 'client|setname' command",
+      "NOPERM this user has no permissions to run the 'info' command or its subcommand",
+      "ERR ACL failure in script: User a has no permissions to run the 'hset' command script: 9f, on @user_script:1.",
+    ].map((text): [Error, string] => [new Error(text), text]),
+    [new Error("no value 'no permissions to run the 'Zhang' command'"), "no value '…'"],
     [thrownBy(() => JSON.parse('Zhang 12.50')), "Unexpected token '…' is not valid JSON"],
     [thrownBy(() => BigInt('Zhang')), 'Cannot convert … to a BigInt'],
     [thrownBy(() => 'x' in ('Zhang' as unknown as object)), "Cannot use '…' operator"],

@@ -8,6 +8,7 @@ import { readConfig } from '../../config/config.ts';
 import type { Failure } from '../../src/errors/errors.ts';
 import { startRooftally } from '../../src/main.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
+import { getBlock } from '../support/checks/pages.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
 import { startTcpProxy } from '../support/faults/tcp-proxy.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -15,7 +16,7 @@ import { makeRoofs } from '../support/rows/roofs.ts';
 import { FULL_RUN } from '../support/run/full-run.ts';
 import { makeAuthority } from '../support/servers/certificates.ts';
 import { type RedisProcess, startRedisProcess } from '../support/servers/redis-process.ts';
-import { push, until, untilDone } from '../support/system/rooftally.ts';
+import { ADMIN_TOKEN, askControlOrThrow, push, until, untilDone } from '../support/system/rooftally.ts';
 
 const DEADLINE_MS = 60_000;
 
@@ -119,6 +120,69 @@ describe('types of Redis servers', function () {
     } finally {
       authority.remove();
     }
+  });
+
+  describe('access rules', () => {
+    let admin: Redis;
+    let url: string;
+    const lines: string[] = [];
+    const startLogged = () =>
+      start(
+        url,
+        { ROOFTALLY_REDIS_PREFIX: '', ROOFTALLY_LOG_LEVEL: 'warn', ROOFTALLY_ADMIN_TOKEN: ADMIN_TOKEN },
+        { write: (line) => void lines.push(line) },
+      );
+
+    before(async () => {
+      const server = await startRedis([]);
+      admin = new Redis(server.url);
+      // Any other database than 0 needs `SELECT`.
+      url = `redis://rooftally:a-password@127.0.0.1:${server.port}/1`;
+    });
+    after(() => admin.disconnect());
+    beforeEach(async () => {
+      lines.length = 0;
+      await admin.acl('DELUSER', 'rooftally');
+      await admin.acl('LOG', 'RESET');
+      const [command, ...words] = getBlock('docs/operations/install.md', 'ACL SETUSER').trim().split(' ');
+      await admin.call(command!, ...words);
+    });
+
+    it("RUN-3 with the manual's user, a push is processed and shown, and Redis refuses nothing", async () => {
+      const running = await startLogged();
+      try {
+        const roofs = await makeRoofs(testStore.store, { stations: 2, months: ['2026-01'] });
+        const { body } = await push(running.address, roofs.partner.key, roofs.pushOf());
+        expect((await untilDone(running.address, roofs.partner.key, body.pushId)).state).to.equal('COMPLETE');
+        await askControlOrThrow(running.address, 'GET', '/workers');
+        const headers = { authorization: `Bearer ${ADMIN_TOKEN}` };
+        for (const path of ['/readyz', '/metrics', '/admin/board/api/queues'])
+          expect((await fetch(`${running.address}${path}`, { headers })).status, path).to.equal(200);
+      } finally {
+        await running.stop();
+      }
+      expect(await admin.acl('LOG')).to.deep.equal([]);
+    });
+
+    for (const command of ['info', 'select'])
+      it(`RUN-3 a user without the right to ${command} is refused, and the error names this right`, async () => {
+        await admin.acl('SETUSER', 'rooftally', `-${command}`);
+        await expectRefusal(url, new RegExp(`'${command}' command.*add the right \\+${command} `));
+      });
+
+    it('RUN-3 the log names a forbidden command that does not stop the start', async () => {
+      await admin.acl('SETUSER', 'rooftally', '-subscribe');
+      const running = await startLogged();
+      try {
+        await until(
+          'the warning',
+          DEADLINE_MS,
+          async () => lines.join().includes("'subscribe' command") || null,
+        );
+      } finally {
+        await running.stop();
+      }
+    });
   });
 
   describe('Redis is away when an API process starts', () => {

@@ -1,6 +1,6 @@
 /** Opens connections to Redis, checks at the start that the server is suitable, and reads its health and memory use. */
 import { Redis, type RedisOptions } from 'ioredis';
-import { textOf } from '../../errors/error-text.ts';
+import { findForbiddenCommand, textOf } from '../../errors/error-text.ts';
 import { Failure } from '../../errors/errors.ts';
 import { tlsFaultOf } from '../../errors/tls-fault.ts';
 import { monotonicMs } from '../../telemetry/clock.ts';
@@ -109,7 +109,7 @@ function sentinelOptions({
  */
 export async function checkRedis(redis: Redis, { waits = true } = {}): Promise<string> {
   await untilReady(redis, waits);
-  const info = await redis.info();
+  const info = await redis.info().catch((error: Error) => Promise.reject(findRefusal(error) ?? error));
   const fieldOf = (name: string) => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1];
   const policy = fieldOf('maxmemory_policy') ?? 'unknown';
   const fault = wrongServer(fieldOf) ?? (policy === 'noeviction' ? null : evictionFault(policy));
@@ -185,8 +185,17 @@ function evictionFault(policy: string): string {
 const READY_TIMEOUT_MS = 15_000;
 const TLS_SETTINGS = { howToEnable: 'begin REDIS_URL with rediss://', caFile: 'ROOFTALLY_REDIS_CA_FILE' };
 
-/** @returns what to change; null if another attempt may succeed */
+/** @returns null if another attempt may succeed */
+function findRefusal(error: Error): Failure | null {
+  const advice = adviceOnRefusal(error);
+  if (advice === null) return null;
+  return notReady(`Redis at REDIS_URL rejected the connection (${textOf(error)}); ${advice}`, false);
+}
+
 function adviceOnRefusal(error: Error): string | null {
+  const command = findForbiddenCommand(error);
+  if (command !== null)
+    return `add the right +${command} to the user's access rules with ACL SETUSER; docs/operations/install.md has the whole line`;
   if (/^(WRONGPASS|NOAUTH|NOPERM|ERR invalid password)/.test(error.message))
     return 'correct user and password in REDIS_URL';
   // The client only reports this error, and goes on in database 0.
@@ -202,11 +211,8 @@ async function untilReady(redis: Redis, waits: boolean): Promise<void> {
   let lastError: unknown = null;
   const onError = (error: Error) => {
     lastError = error;
-    const advice = adviceOnRefusal(error);
-    if (advice !== null)
-      ready.reject(
-        notReady(`Redis at REDIS_URL rejected the connection (${textOf(error)}); ${advice}`, false),
-      );
+    const refusal = findRefusal(error);
+    if (refusal !== null) ready.reject(refusal);
     else if (!waits) giveUp();
   };
   const giveUp = () => {
