@@ -5,6 +5,7 @@ import { STACK_FOLDER } from '../src/cli/folders.ts';
 import { say } from '../src/cli/output/say.ts';
 import { table } from '../src/cli/output/table.ts';
 import { startStack } from '../src/stack/embedded-stack.ts';
+import { ENGINE_KEYS, type EngineKey, needsOf } from './peers/engine-keys.ts';
 import { arePeersInstalled, INSTALL_COMMAND } from './peers/packages.ts';
 import type { RegisterSizes } from './register.ts';
 
@@ -17,7 +18,8 @@ interface CommandOptions extends RegisterSizes {
   readonly crash?: number;
   readonly reports?: number;
   readonly besideImport?: number;
-  readonly peers?: true | 'engines' | 'pushes';
+  readonly peers?: true | 'engines' | 'recovery' | 'pushes';
+  readonly engines?: readonly EngineKey[];
   readonly postgres?: string;
   readonly partners: number;
   readonly stretch: number;
@@ -169,8 +171,14 @@ export function benchCommand(): Command {
           zh: '不测量整月，而是将任务引擎与其他任务引擎对比，并测量真实报送的延迟',
         }),
       )
-        .choices(['engines', 'pushes'])
+        .choices(['engines', 'recovery', 'pushes'])
         .conflicts([...NOT_WITH_SCENARIOS, 'ledger', 'search', 'crash', 'reports', 'besideImport']),
+    )
+    .addOption(
+      new Option(
+        '--engines <names...>',
+        say({ en: 'with --peers, measure only these engines', zh: '与 --peers 同用：只测量这些任务引擎' }),
+      ).choices(ENGINE_KEYS),
     )
     .option(
       '--postgres <url>',
@@ -219,13 +227,41 @@ function checkPostgres({ peers, postgres }: CommandOptions, command: Command): v
         zh: '--postgres 的地址格式应为 postgres://user@127.0.0.1:5432/postgres。',
       }),
     );
-  if (peers !== 'pushes' && !arePeersInstalled())
+}
+
+/** Without `--engines`, all that can run here. An engine that was asked for must be able to. */
+function chooseEngines({ peers, engines, postgres }: CommandOptions, command: Command): readonly EngineKey[] {
+  const isCompared = peers !== undefined && peers !== 'pushes';
+  if (engines !== undefined && !isCompared)
     command.error(
       say({
-        en: `Install pg-boss and graphile-worker first, with: ${INSTALL_COMMAND}`,
-        zh: `请先安装 pg-boss 和 graphile-worker：${INSTALL_COMMAND}`,
+        en: 'Give --engines only with --peers, --peers engines or --peers recovery.',
+        zh: '--engines 只能与 --peers、--peers engines 或 --peers recovery 同用。',
       }),
     );
+  if (!isCompared) return [];
+  const has = { packages: arePeersInstalled(), postgres: postgres !== undefined };
+  const advice = {
+    packages: {
+      en: `Install the other engines first, with: ${INSTALL_COMMAND}`,
+      zh: `请先安装其他任务引擎：${INSTALL_COMMAND}`,
+    },
+    postgres: {
+      en: 'Name a PostgreSQL server with --postgres.',
+      zh: '请用 --postgres 指定 PostgreSQL 服务器。',
+    },
+  };
+  return (engines ?? ENGINE_KEYS).filter((key) => {
+    const missing = needsOf(key).find((need) => !has[need]);
+    if (missing === undefined) return true;
+    const reason = say({
+      en: `${key} cannot be measured. ${advice[missing].en}`,
+      zh: `无法测量 ${key}。${advice[missing].zh}`,
+    });
+    if (engines !== undefined || has.postgres) command.error(reason);
+    console.error(reason);
+    return false;
+  });
 }
 
 async function bench(options: CommandOptions, command: Command): Promise<void> {
@@ -238,6 +274,7 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
       }),
     );
   checkPostgres(options, command);
+  const engines = chooseEngines(options, command);
   const [
     { runBench },
     { jsonOf },
@@ -276,6 +313,7 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
         ...stack,
         postgresUrl: options.postgres ?? null,
         only: options.peers === true ? null : options.peers,
+        engines,
         size: options.quick === true ? PEER_SIZES.quick : PEER_SIZES.full,
         log,
       });

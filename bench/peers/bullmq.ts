@@ -1,4 +1,4 @@
-/** Plain BullMQ, whose jobs write their rows to MySQL. Finished jobs are removed. */
+/** Plain BullMQ, whose jobs write their rows to MySQL. For speed, finished jobs are removed. */
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { machineMs } from '../machine-clock.ts';
@@ -13,6 +13,7 @@ import {
 } from './contender.ts';
 
 export const bullMq: Contender = {
+  key: 'bullmq',
   name: 'BullMQ',
   database: 'mysql',
   isTransactional: false,
@@ -43,11 +44,8 @@ export const bullMq: Contender = {
   },
 
   async startWorker(addresses, plan, work, cleanups) {
-    const options = {
-      ...optionsOf(addresses, cleanups),
-      concurrency: concurrencyOf(plan),
-      removeOnComplete: { count: 0 },
-    };
+    const tuned = { concurrency: concurrencyOf(plan), removeOnComplete: { count: 0 } };
+    const options = { ...optionsOf(addresses, cleanups), ...(plan.settings === 'defaults' ? {} : tuned) };
     for (const tenant of tenantsUpTo(plan.tenants)) {
       const worker = new Worker<BenchTask>(queueOf(tenant), ({ data }) => work.runOne(data), options);
       cleanups.defer(() => worker.close());

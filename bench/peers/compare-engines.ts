@@ -2,8 +2,9 @@
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { spreadOf } from '../spread.ts';
 import { bullMq } from './bullmq.ts';
-import { TENANTS_MAX, tenantsUpTo } from './contender.ts';
+import { type BenchTask, type Contender, TENANTS_MAX, tenantsUpTo } from './contender.ts';
 import { CONTENDERS } from './contenders.ts';
+import type { EngineKey } from './engine-keys.ts';
 import { transactionalPgBoss } from './pg-boss.ts';
 import { measureRecoveries, type Recovery } from './recovery.ts';
 import { rooftally } from './rooftally.ts';
@@ -29,11 +30,18 @@ interface Round {
   readonly smallTenantMs: number;
 }
 
-/** The medians of the rounds, and one recovery. */
-export interface ContenderResult extends Round, Recovery {
-  readonly name: string;
-  readonly defaultRecovery: string;
+/** The medians of the rounds. */
+export interface Speed extends Round {
   readonly rounds: readonly Round[];
+}
+
+export interface ContenderResult {
+  readonly name: string;
+  /** Null if only the recovery was measured. */
+  readonly speed: Speed | null;
+  readonly afterKill: Recovery;
+  readonly afterFreeze: Recovery;
+  readonly defaultRecovery: string;
 }
 
 export interface Comparison {
@@ -45,17 +53,44 @@ export interface Comparison {
   readonly idleRatio: number | null;
 }
 
-export async function compareEngines(
+export interface ComparisonOptions {
+  readonly engines: readonly EngineKey[];
+  readonly isOnlyRecovery: boolean;
+  readonly size: ComparisonSize;
+  readonly log: (line: string) => void;
+}
+
+export async function compareEngines(servers: PeerServers, options: ComparisonOptions): Promise<Comparison> {
+  const { engines, isOnlyRecovery, size, log } = options;
+  const chosen = CONTENDERS.filter(({ key }) => engines.includes(key));
+  const speeds = isOnlyRecovery ? [] : await measureSpeeds(servers, chosen, options);
+  const waitMaxMs = size.recoveryWaitMs;
+  log(`killing a worker of each engine, and waiting up to ${waitMaxMs / 1000} s`);
+  const killed = await measureRecoveries(servers, chosen, { fault: 'kill', waitMaxMs });
+  log(`freezing a worker of each engine, and waiting up to ${waitMaxMs / 1000} s`);
+  const frozen = await measureRecoveries(servers, chosen, { fault: 'freeze', waitMaxMs });
+  const contenders = chosen.map(({ name, defaultRecovery }, index) => ({
+    name,
+    speed: speeds[index] ?? null,
+    afterKill: killed.recoveries[index]!,
+    afterFreeze: frozen.recoveries[index]!,
+    defaultRecovery,
+  }));
+  const [own, peer] = [rooftally, transactionalPgBoss].map((one) => speeds[chosen.indexOf(one)]);
+  const idleRatio = own === undefined || peer === undefined ? null : own.idleMs / peer.idleMs;
+  return { size, postgres: killed.postgres, contenders, idleRatio };
+}
+
+async function measureSpeeds(
   servers: PeerServers,
-  size: ComparisonSize,
-  log: (line: string) => void,
-): Promise<Comparison> {
+  contenders: readonly Contender[],
+  { size, log }: ComparisonOptions,
+): Promise<Speed[]> {
   await using cleanups = new AsyncDisposableStack();
-  const chosen = CONTENDERS.filter(({ database }) => database === 'mysql' || servers.postgresUrl !== null);
-  const { beds, postgres } = await openTestBeds(servers, chosen, cleanups);
+  const { beds } = await openTestBeds(servers, contenders, cleanups);
   log('warming up');
   for (const bed of beds) {
-    await measureThroughput(bed, [bed.makeTasks(Math.ceil(size.tasks / 4), 'plain')]);
+    await measureThroughput(bed, [backlogOf(bed, size.tasks / 4)]);
     await measureIdleLatency(bed, size.idleProbes);
   }
   const rounds = beds.map((): Round[] => []);
@@ -63,28 +98,22 @@ export async function compareEngines(
     for (const turn of beds.keys()) {
       // Each round begins with another contender.
       const index = (round + turn) % beds.length;
-      log(`round ${round + 1}: ${chosen[index]!.name}`);
+      log(`round ${round + 1}: ${contenders[index]!.name}`);
       rounds[index]!.push(await measureRound(beds[index]!, size));
     }
-  log(`killing a worker of each engine, and waiting up to ${size.recoveryWaitMs / 1000} s`);
-  const recoveries = await measureRecoveries(beds, size.recoveryWaitMs);
-  const contenders = chosen.map(({ name, defaultRecovery }, index) => ({
-    name,
-    ...mediansOf(rounds[index]!),
-    ...recoveries[index]!,
-    defaultRecovery,
-    rounds: rounds[index]!,
-  }));
-  const [own, peer] = [rooftally, transactionalPgBoss].map((one) => contenders[chosen.indexOf(one)]);
-  return { size, postgres, contenders, idleRatio: peer === undefined ? null : own!.idleMs / peer.idleMs };
+  return rounds.map((ofOne) => ({ ...mediansOf(ofOne), rounds: ofOne }));
 }
 
 async function measureRound(bed: TestBed, size: ComparisonSize): Promise<Round> {
   return {
-    tasksPerSecond: await measureThroughput(bed, [bed.makeTasks(size.tasks, 'plain')]),
+    tasksPerSecond: await measureThroughput(bed, [backlogOf(bed, size.tasks)]),
     ...(await measureIdleLatency(bed, size.idleProbes)),
     smallTenantMs: await measureSmallTenant(bed, size.backlog, size.backlogProbes),
   };
+}
+
+function backlogOf(bed: TestBed, tasks: number): BenchTask[] {
+  return bed.makeTasks(Math.ceil(tasks * (bed.contender.throughputShare ?? 1)), 'plain');
 }
 
 function mediansOf(rounds: readonly Round[]): Round {

@@ -1,5 +1,6 @@
 /** The contract between the comparison and a job engine. A producer adds tasks, and a worker in another process runs them. */
 import type { StageName } from '../../src/domain/tasks/stage.ts';
+import type { EngineKey } from './engine-keys.ts';
 
 /** So many slow tasks of one tenant run at a time in every engine. Rooftally gives a partner as many slots. */
 export const TENANT_CONCURRENCY = 4;
@@ -21,7 +22,7 @@ export interface BenchTask {
   /** Unique in a run, and the key of the task's row. */
   readonly number: number;
   readonly tenant: number;
-  /** A probe's commit is reported. The worker is killed after it has written the row of a fatal task. */
+  /** A probe's commit is reported. The worker is killed or frozen after it has written the row of a fatal task. */
   readonly kind: 'plain' | 'empty' | 'slow' | 'probe' | 'fatal';
 }
 
@@ -29,8 +30,8 @@ export interface BenchTask {
 export interface Plan {
   /** Each has a queue of its own. */
   readonly tenants: number;
-  /** Limits each tenant to `TENANT_CONCURRENCY`. */
-  readonly isLimited: boolean;
+  /** `limited` is like `fast`, but limits each tenant to `TENANT_CONCURRENCY`. Rooftally always has its defaults. */
+  readonly settings: 'fast' | 'limited' | 'defaults';
   /** The number of tasks that wait when the worker starts. */
   readonly backlog: number;
   /** Only for Rooftally: the stage whose work is replaced. */
@@ -54,9 +55,12 @@ export interface Producer {
   add(tasks: readonly BenchTask[], plan: Plan): Promise<number>;
   hasOpenTasks(plan: Plan): Promise<boolean>;
   removeFinished?(): Promise<void>;
+  /** @returns the process id of the worker that leads the others */
+  findLeader?(): Promise<number | null>;
 }
 
 export interface Contender {
+  readonly key: EngineKey;
   readonly name: string;
   /** Where its tasks write their rows. */
   readonly database: 'mysql' | 'postgres';
@@ -64,6 +68,8 @@ export interface Contender {
   readonly isTransactional: boolean;
   /** When a dead worker's tasks run again, according to the engine's documentation. */
   readonly defaultRecovery: string;
+  /** A slow engine gets only this share of the tasks by which throughput is measured. */
+  readonly throughputShare?: number;
   openProducer(addresses: Addresses, cleanups: AsyncDisposableStack): Promise<Producer>;
   /** `cleanups` stops the worker. */
   startWorker(
@@ -82,6 +88,6 @@ export function tenantsUpTo(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index + 1);
 }
 
-export function concurrencyOf({ isLimited }: Plan): number {
-  return isLimited ? TENANT_CONCURRENCY : CONCURRENCY;
+export function concurrencyOf({ settings }: Plan): number {
+  return settings === 'limited' ? TENANT_CONCURRENCY : CONCURRENCY;
 }

@@ -31,6 +31,7 @@ interface Package {
 const load = () => loadPackage<Package>('graphile-worker');
 
 export const graphileWorker: Contender = {
+  key: 'graphile-worker',
   name: 'graphile-worker',
   database: 'postgres',
   isTransactional: false,
@@ -55,9 +56,10 @@ export const graphileWorker: Contender = {
   },
 
   async startWorker(addresses, plan, work, cleanups) {
+    const tuned = { ...BATCHING, concurrentJobs: concurrencyOf(plan), maxPoolSize: POOL_MAX };
     for (const tenant of tenantsUpTo(plan.tenants)) {
       const runner = await load().run({
-        ...optionsOf(addresses, { ...BATCHING, concurrentJobs: concurrencyOf(plan), maxPoolSize: POOL_MAX }),
+        ...optionsOf(addresses, plan.settings === 'defaults' ? {} : tuned),
         taskList: { [queueOf(tenant)]: (task: BenchTask) => work.runOne(task) },
         noHandleSignals: true,
         parsedCronItems: [],

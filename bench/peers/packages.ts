@@ -6,7 +6,14 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
-const PACKAGES = ['graphile-worker', 'pg', 'pg-boss'] as const;
+const PACKAGES = [
+  '@sidequest/core',
+  '@sidequest/engine',
+  '@sidequest/mysql-backend',
+  'graphile-worker',
+  'pg',
+  'pg-boss',
+] as const;
 
 export const INSTALL_COMMAND = 'npm install --prefix bench/peers';
 
@@ -16,4 +23,9 @@ export function arePeersInstalled(): boolean {
 
 export function loadPackage<Exports>(name: (typeof PACKAGES)[number]): Exports {
   return createRequire(import.meta.url)(name);
+}
+
+/** Sidequest imports its backend as a module, which would not share its state with the CommonJS build of the rest. */
+export function importPackage<Exports>(name: (typeof PACKAGES)[number]): Promise<Exports> {
+  return import(name);
 }

@@ -1,8 +1,9 @@
 /** The result of `--peers` as tables for the terminal. */
 import { table } from '../../src/cli/output/table.ts';
 import { figure } from '../report.ts';
-import type { Comparison } from './compare-engines.ts';
+import type { Comparison, Speed } from './compare-engines.ts';
 import type { PeersResult } from './peers.ts';
+import type { Recovery } from './recovery.ts';
 import type { Latency, SmallPushFigures } from './small-pushes.ts';
 
 const seconds = (ms: number) => `${figure(ms / 1000, 1)} s`;
@@ -19,29 +20,35 @@ export function peersText({ database, redis, engines, smallPushes, killedPush }:
 }
 
 function enginesText({ size, contenders, idleRatio }: Comparison): string[] {
+  const hasSpeed = contenders.some(({ speed }) => speed !== null);
   const head = [
     'engine',
-    'tasks a second',
-    'idle, median',
-    'idle, p99',
-    'beside a backlog',
+    ...(hasSpeed ? ['tasks a second', 'idle, median', 'idle, p99', 'beside a backlog'] : []),
     'after a kill',
+    'written twice',
+    'after a freeze',
     'written twice',
     'documented recovery',
   ];
-  const rows = contenders.map((one) => [
-    one.name,
-    figure(one.tasksPerSecond, 0),
-    ...[one.idleMs, one.idleP99Ms, one.smallTenantMs].map(milliseconds),
-    one.recoveryMs === null ? `over ${size.recoveryWaitMs / 1000} s` : seconds(one.recoveryMs),
-    String(one.writtenTwice ?? '?'),
-    one.defaultRecovery,
+  const speedCells = ({ tasksPerSecond, idleMs, idleP99Ms, smallTenantMs }: Speed) => [
+    figure(tasksPerSecond, 0),
+    ...[idleMs, idleP99Ms, smallTenantMs].map(milliseconds),
+  ];
+  const recoveryCells = ({ recoveryMs, writtenTwice, wasLeader }: Recovery) => [
+    `${recoveryMs === null ? `over ${size.recoveryWaitMs / 1000} s` : seconds(recoveryMs)}${wasLeader ? ' (leader)' : ''}`,
+    String(writtenTwice ?? '?'),
+  ];
+  const rows = contenders.map(({ name, speed, afterKill, afterFreeze, defaultRecovery }) => [
+    name,
+    ...(speed === null ? [] : speedCells(speed)),
+    ...[afterKill, afterFreeze].flatMap(recoveryCells),
+    defaultRecovery,
   ]);
   return [
     ...table(head, rows),
-    idleRatio === null
-      ? 'With --postgres, pg-boss and graphile-worker are measured too.'
-      : `Rooftally's idle latency is ${figure(idleRatio, 2)} times that of transactional pg-boss.`,
+    ...(idleRatio === null
+      ? []
+      : [`Rooftally's idle latency is ${figure(idleRatio, 2)} times that of transactional pg-boss.`]),
   ];
 }
 

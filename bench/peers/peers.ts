@@ -2,6 +2,7 @@
 import { type CrashFigures, pushWithCrash } from '../crash.ts';
 import { type Servers, withServer } from '../server.ts';
 import { type Comparison, type ComparisonSize, compareEngines } from './compare-engines.ts';
+import type { EngineKey } from './engine-keys.ts';
 import { measureSmallPushes, type SmallPushFigures, type SmallPushSize } from './small-pushes.ts';
 import type { PeerServers } from './test-beds.ts';
 
@@ -41,8 +42,9 @@ export const PEER_SIZES = {
 export interface PeersOptions extends PeerServers {
   readonly databaseVersion: string;
   readonly redisVersion: string;
-  /** Null: both parts. */
-  readonly only: 'engines' | 'pushes' | null;
+  /** Null: engines and pushes. `recovery` is the last part of `engines`. */
+  readonly only: 'engines' | 'recovery' | 'pushes' | null;
+  readonly engines: readonly EngineKey[];
   readonly size: PeersSize;
   readonly log: (line: string) => void;
 }
@@ -59,8 +61,15 @@ export interface PeersResult {
 export async function measurePeers(options: PeersOptions): Promise<PeersResult> {
   const { databaseUrl, redisUrl, only, size, log } = options;
   const versions = { database: options.databaseVersion, redis: options.redisVersion };
-  const engines = only === 'pushes' ? null : await compareEngines(options, size.engines, log);
-  if (only === 'engines') return { ...versions, engines, smallPushes: null, killedPush: null };
+  const comparison = {
+    engines: options.engines,
+    isOnlyRecovery: only === 'recovery',
+    size: size.engines,
+    log,
+  };
+  const engines = only === 'pushes' ? null : await compareEngines(options, comparison);
+  if (only === 'engines' || only === 'recovery')
+    return { ...versions, engines, smallPushes: null, killedPush: null };
   log('pushes of one bill');
   const smallPushes = await measureSmallPushes({ databaseUrl, redisUrl }, size.smallPushes);
   log('a push whose worker is killed');

@@ -41,6 +41,7 @@ export const transactionalPgBoss = contenderOf('pg-boss, transactional', true);
 function contenderOf(name: string, isTransactional: boolean): Contender {
   const schema = isTransactional ? 'transactional_boss' : 'plain_boss';
   return {
+    key: isTransactional ? 'pg-boss-transactional' : 'pg-boss',
     name,
     database: 'postgres',
     isTransactional,
@@ -68,14 +69,16 @@ function contenderOf(name: string, isTransactional: boolean): Contender {
       };
     },
 
-    async startWorker(addresses, { tenants, isLimited }, work, cleanups) {
-      const boss = await startBoss(addresses, { schema, useListenNotify: true, max: POOL_MAX }, cleanups);
-      const options = {
-        batchSize: isLimited ? LIMITED_BATCH_SIZE : BATCH_SIZE,
+    async startWorker(addresses, { tenants, settings }, work, cleanups) {
+      const isTuned = settings !== 'defaults';
+      const listening = { useListenNotify: true, max: POOL_MAX };
+      const boss = await startBoss(addresses, { schema, ...(isTuned ? listening : {}) }, cleanups);
+      const batches = {
+        batchSize: settings === 'limited' ? LIMITED_BATCH_SIZE : BATCH_SIZE,
         localConcurrency: TENANT_CONCURRENCY,
         burstWhenBatchFull: true,
-        transactional: isTransactional,
       };
+      const options = { transactional: isTransactional, ...(isTuned ? batches : {}) };
       const handler: Handler = isTransactional
         ? transactionalHandlerOf(boss, work)
         : (jobs) => work.runBatch(jobs.map(({ data }) => data));

@@ -6,11 +6,13 @@ import { NO_PUSH } from '../../src/domain/ids.ts';
 import type { StageName } from '../../src/domain/tasks/stage.ts';
 import { acceptTasks } from '../../src/engine/accept-tasks.ts';
 import { ensureSlots } from '../../src/engine/ensure-slots.ts';
+import { LEADER_NAME } from '../../src/engine/scheduler/scheduler.ts';
 import type { StageHandler, TaskResult } from '../../src/engine/stage-handler.ts';
 import { startRooftally } from '../../src/main.ts';
 import { type Cleanup, stopAll } from '../../src/process/cleanups.ts';
 import { openParts } from '../../src/process/parts.ts';
 import { hasUnfinishedTasks } from '../../src/store/tasks/busy-workers.ts';
+import { findLeader } from '../../src/store/tasks/leaders.ts';
 import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
 import { createLog } from '../../src/telemetry/log/log.ts';
 import { machineMs } from '../machine-clock.ts';
@@ -27,6 +29,7 @@ import {
 const SUCCEEDED: TaskResult = { kind: 'succeeded', finalResult: 'FULL_SUCCESS' };
 
 export const rooftally: Contender = {
+  key: 'rooftally',
   name: 'Rooftally',
   database: 'mysql',
   isTransactional: true,
@@ -60,6 +63,8 @@ export const rooftally: Contender = {
         return storedMs;
       },
       hasOpenTasks: ({ stage }) => hasUnfinishedTasks(store, stage),
+      // By default, the name of a process ends with its id.
+      findLeader: async () => Number((await findLeader(store, LEADER_NAME))?.split(':').at(-1)) || null,
     };
   },
 

@@ -8,7 +8,7 @@ import { checkEffects, countEffects } from './effects.ts';
 import type { TestBed } from './test-beds.ts';
 
 /** `bill-snapshot` claims its tasks in batches. */
-export const USUAL_PLAN: Plan = { tenants: 1, isLimited: false, backlog: 0, stage: 'bill-snapshot' };
+export const USUAL_PLAN: Plan = { tenants: 1, settings: 'fast', backlog: 0, stage: 'bill-snapshot' };
 /** Lets a worker open its connections, and begin to listen. */
 const SETTLE_MS = 200;
 const POLL_MS = 5;
@@ -56,7 +56,7 @@ export async function measureIdleLatency(bed: TestBed, count: number) {
 /** The median latency of a tenant's lone tasks, while another tenant's slow tasks are worked off. */
 export async function measureSmallTenant(bed: TestBed, backlog: number, probesMax: number): Promise<number> {
   const tasks = bed.makeTasks(backlog, 'slow');
-  const plan = { ...USUAL_PLAN, tenants: 2, isLimited: true, backlog };
+  const plan: Plan = { ...USUAL_PLAN, tenants: 2, settings: 'limited', backlog };
   await prepare(bed, plan, [tasks]);
   const drained = bed.worker.next('drained');
   await Promise.all([bed.worker.next('began'), bed.worker.start(plan)]);

@@ -25,8 +25,9 @@ export async function openTestBeds(
   cleanups: AsyncDisposableStack,
 ): Promise<{ readonly beds: TestBed[]; readonly postgres: string | null }> {
   const { name, databaseUrl } = await createDatabase(servers.databaseUrl, cleanups);
-  const postgres =
-    servers.postgresUrl === null ? null : await createPostgresDatabase(servers.postgresUrl, name, cleanups);
+  const postgres = contenders.some(({ database }) => database === 'postgres')
+    ? await createPostgresDatabase(servers.postgresUrl!, name, cleanups)
+    : null;
   const addresses: Addresses = {
     databaseUrl,
     redisUrl: servers.redisUrl,

@@ -35,7 +35,7 @@ async function follow(command: Command): Promise<void> {
   report('started');
 }
 
-function workOf({ backlog, isLimited }: Plan, database: Database): TaskWork {
+function workOf({ backlog, settings }: Plan, database: Database): TaskWork {
   let hasBegun = false;
   let backlogLeft = backlog;
   const write: TaskWork['write'] = async (tasks, query) => {
@@ -63,7 +63,7 @@ function workOf({ backlog, isLimited }: Plan, database: Database): TaskWork {
     write,
     committed,
     runBatch,
-    runOne: isLimited ? (task) => runBatch([task]) : shareWrites(runBatch),
+    runOne: settings === 'fast' ? shareWrites(runBatch) : (task) => runBatch([task]),
   };
 }
 

@@ -18,11 +18,14 @@ export interface BankResult {
 }
 
 export interface WorkerProcess {
+  readonly pid: number;
   start(plan: Plan): Promise<unknown>;
   stop(): Promise<unknown>;
-  /** Lets the process finish a fatal task. Until then, it waits to be killed. */
+  /** Lets the process finish a fatal task. Until then, it waits to be killed or frozen. */
   survive(): void;
   kill(): Promise<void>;
+  /** The process stays stopped until the cleanups kill it. */
+  freeze(): void;
   /** Call it before the report's cause. */
   next(name: BankResult['name']): Promise<BankResult>;
 }
@@ -65,10 +68,12 @@ export async function forkWorker(
   };
   await next('loaded');
   return {
+    pid: child.pid!,
     start: (plan) => call({ name: 'start', addresses, plan }, 'started'),
     stop: () => call({ name: 'stop' }, 'stopped'),
     survive: () => send({ name: 'survive' }),
     kill,
+    freeze: () => void child.kill('SIGSTOP'),
     next,
   };
 }

@@ -1,6 +1,7 @@
 /** The parts of `rooftally bench --peers` that need no server, with invented measurements. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
+import type { Speed } from '../../bench/peers/compare-engines.ts';
 import { checkEffects } from '../../bench/peers/effects.ts';
 import { peersText } from '../../bench/peers/peers-text.ts';
 import { shareWrites } from '../../bench/peers/shared-writes.ts';
@@ -42,23 +43,41 @@ describe('cli: the benchmark beside other job engines', () => {
     expect(batches).to.deep.equal([[1, 2], [3], [4, 5]]);
   });
 
-  it('shows a recovery that was not awaited as a lower limit beside its default, and the ratio of idle latencies', () => {
-    const speed = { tasksPerSecond: 3_000, idleMs: 15, idleP99Ms: 30, smallTenantMs: 20, rounds: [] };
+  describe('the table', () => {
     const size = { rounds: 1, tasks: 1, idleProbes: 1, backlog: 1, backlogProbes: 1, recoveryWaitMs: 90_000 };
-    const contenders = [
-      { name: 'Rooftally', ...speed, recoveryMs: 1_200, writtenTwice: 0, defaultRecovery: '30 s' },
-      { name: 'pg-boss', ...speed, recoveryMs: null, writtenTwice: null, defaultRecovery: '15 min' },
+    const unfinished = { recoveryMs: null, writtenTwice: null, wasLeader: false };
+    const recoveries = [
+      {
+        name: 'Rooftally',
+        afterKill: { recoveryMs: 1_200, writtenTwice: 0, wasLeader: false },
+        afterFreeze: { recoveryMs: 4_500, writtenTwice: 0, wasLeader: true },
+        defaultRecovery: '30 s',
+      },
+      { name: 'pg-boss', afterKill: unfinished, afterFreeze: unfinished, defaultRecovery: '15 min' },
     ];
-    const engines = { size, postgres: 'PostgreSQL', contenders, idleRatio: 1.5 };
-    const text = peersText({
-      database: 'MySQL',
-      redis: 'Redis',
-      engines,
-      smallPushes: null,
-      killedPush: null,
-    }).join('\n');
-    expect(text).to.match(/^Rooftally +3,000 +15\.0 ms +30\.0 ms +20\.0 ms +1\.2 s +0 +30 s$/m);
-    expect(text).to.match(/^pg-boss .* over 90 s +\? +15 min$/m);
-    expect(text).to.include('1.50 times that of transactional pg-boss');
+    const textOf = (speed: Speed | null, idleRatio: number | null) => {
+      const contenders = recoveries.map((one) => ({ ...one, speed }));
+      const engines = { size, postgres: 'PostgreSQL', contenders, idleRatio };
+      const pushes = { smallPushes: null, killedPush: null };
+      return peersText({ database: 'MySQL', redis: 'Redis', engines, ...pushes }).join('\n');
+    };
+
+    it('shows a recovery that was not awaited as a lower limit beside its default, and the ratio of idle latencies', () => {
+      const text = textOf(
+        { tasksPerSecond: 3_000, idleMs: 15, idleP99Ms: 30, smallTenantMs: 20, rounds: [] },
+        1.5,
+      );
+      expect(text).to.match(
+        /^Rooftally +3,000 +15\.0 ms +30\.0 ms +20\.0 ms +1\.2 s +0 +4\.5 s \(leader\) +0 +30 s$/m,
+      );
+      expect(text).to.match(/^pg-boss .* over 90 s +\? +over 90 s +\? +15 min$/m);
+      expect(text).to.include('1.50 times that of transactional pg-boss');
+    });
+
+    it('has no columns of speed if only the recovery was measured', () => {
+      const text = textOf(null, null);
+      expect(text).to.match(/^engine +after a kill +written twice +after a freeze /m);
+      expect(text).to.match(/^Rooftally +1\.2 s +0 +4\.5 s/m);
+    });
   });
 });

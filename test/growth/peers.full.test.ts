@@ -1,4 +1,4 @@
-/** `--peers` without PostgreSQL. Its times depend on the machine, so only the benchmark itself judges them. */
+/** `--peers` with the engines that a clone has. Its times depend on the machine, so only the benchmark itself judges them. */
 import { expect } from 'chai';
 import { measureEmptyTasks } from '../../bench/peers/compare-engines.ts';
 import { measurePeers } from '../../bench/peers/peers.ts';
@@ -19,6 +19,7 @@ function measure(only: 'engines' | 'pushes') {
     postgresUrl: null,
     ...versions,
     only,
+    engines: ['rooftally', 'bullmq'],
     size: SIZE,
     log: () => {},
   });
@@ -27,18 +28,21 @@ function measure(only: 'engines' | 'pushes') {
 describe('the benchmark beside other job engines', function () {
   this.timeout(600_000);
 
-  it('measures Rooftally and BullMQ in each round; after a kill, only BullMQ writes rows twice', async () => {
+  it('measures Rooftally and BullMQ in each round; after a kill or a freeze, only BullMQ writes rows twice', async () => {
     const { engines, smallPushes, killedPush } = await measure('engines');
     expect([smallPushes, killedPush, engines!.idleRatio]).to.deep.equal([null, null, null]);
     const { contenders } = engines!;
     expect(contenders.map(({ name }) => name)).to.deep.equal(['Rooftally', 'BullMQ']);
-    for (const { rounds, tasksPerSecond, idleMs, idleP99Ms, smallTenantMs, recoveryMs } of contenders) {
+    for (const { speed, afterKill, afterFreeze } of contenders) {
+      const { rounds, ...medians } = speed!;
       expect(rounds).to.have.length(2);
-      for (const value of [tasksPerSecond, idleMs, idleP99Ms, smallTenantMs, recoveryMs])
+      for (const value of [...Object.values(medians), afterKill.recoveryMs, afterFreeze.recoveryMs])
         expect(value).to.be.finite;
     }
-    expect(contenders[0]!.writtenTwice).to.equal(0);
-    expect(contenders[1]!.writtenTwice).to.be.above(0);
+    for (const fault of ['afterKill', 'afterFreeze'] as const) {
+      expect(contenders[0]![fault].writtenTwice, fault).to.equal(0);
+      expect(contenders[1]![fault].writtenTwice, fault).to.be.above(0);
+    }
   });
 
   it('times pushes of one bill up to their callbacks, and a push whose worker is killed', async () => {
