@@ -43,9 +43,10 @@ api:
   resources:
     requests: { cpu: 500m, memory: 512Mi }
     limits: { memory: 1Gi }
-  # Replaces `replicas`. Needs the cluster's metrics server.
+  # `enabled` adds an autoscaler, which needs the cluster's metrics server. `external` leaves the number of pods to an
+  # autoscaler of your own, such as KEDA; give its limit as maxReplicas. With either, `replicas` is not used.
   # Turning an autoscaler on in a running release stops all its pods but one, once.
-  autoscaling: { enabled: false, minReplicas: 2, maxReplicas: 4, cpuPercent: 70 }
+  autoscaling: { enabled: false, external: false, minReplicas: 2, maxReplicas: 4, cpuPercent: 70 }
 
 # Runs every stage that no entry of workerGroups has.
 worker:
@@ -54,7 +55,7 @@ worker:
   resources:
     requests: { cpu: 500m, memory: 512Mi }
     limits: { memory: 1Gi }
-  autoscaling: { enabled: false, minReplicas: 2, maxReplicas: 4, cpuPercent: 70 }
+  autoscaling: { enabled: false, external: false, minReplicas: 2, maxReplicas: 4, cpuPercent: 70 }
 
 # Workers for some stages only. A group takes the values of `worker` unless it has its own.
 #   imports: { stages: [import, mapping-import], replicas: 1, databasePool: 10 }

@@ -32,7 +32,11 @@
     {{- fail (printf "The name %s has more than 43 characters; shorten it with fullnameOverride" $name) -}}
   {{- end -}}
   {{- $replicas := $values.replicas -}}
-  {{- if $values.autoscaling.enabled -}}
+  {{- if and $values.autoscaling.enabled $values.autoscaling.external -}}
+    {{- fail (printf "%s would have two autoscalers; set autoscaling.enabled or autoscaling.external to false" $component) -}}
+  {{- else if $values.autoscaling.external -}}
+    {{- $replicas = $values.autoscaling.maxReplicas -}}
+  {{- else if $values.autoscaling.enabled -}}
     {{- $_ := required (printf "The autoscaler of %s needs resources.requests.cpu" $component) (dig "resources" "requests" "cpu" "" $values) -}}
     {{- $replicas = $values.autoscaling.maxReplicas -}}
   {{- end -}}

@@ -11,7 +11,7 @@ metadata:
   name: {{ $name }}
   labels: {{ toJson $labels }}
 spec:
-  {{- if not $values.autoscaling.enabled }}
+  {{- if not (or $values.autoscaling.enabled $values.autoscaling.external) }}
   replicas: {{ $values.replicas }}
   {{- end }}
   selector:

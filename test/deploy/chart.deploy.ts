@@ -126,6 +126,11 @@ describe('the Helm chart', () => {
         .and.to.contain('worker-payments 4 x 19');
     });
 
+    it('RUN-32 the pods of an outside autoscaler count at its limit', async () => {
+      const worker = { autoscaling: { external: true, maxReplicas: 9 } };
+      expect(await refusalOf(render({ worker }))).to.contain('worker 18 x 35');
+    });
+
     const autoscaling = { enabled: true };
     for (const [mistake, values, advice] of [
       ['no image', { image: {} }, 'Set image.repository'],
@@ -141,10 +146,50 @@ describe('the Helm chart', () => {
         { api: { autoscaling, resources: { requests: null } } },
         'requests.cpu',
       ],
+      ['two autoscalers', { worker: { autoscaling: { ...autoscaling, external: true } } }, 'two autoscalers'],
       ['a long name', { fullnameOverride: 'a'.repeat(40) }, 'more than 43 characters'],
     ] as const)
       it(`RUN-32 values that cannot work are refused: ${mistake}`, async () => {
         expect(await refusalOf(render(values))).to.contain(advice);
+      });
+  });
+
+  describe('an upgrade after something else has scaled the workers', () => {
+    const external = parse(getBlock('docs/operations/kubernetes.md', 'autoscaling: { external:'));
+    const deploy = (tag: string, values: object, ...options: string[]) =>
+      cluster.helm(['upgrade', '--install', 'scaled', CHART, '--no-hooks', ...options], {
+        ...REQUIRED,
+        image: { ...REQUIRED.image, tag },
+        ...values,
+      });
+    const WORKER = 'deployment/scaled-rooftally-worker';
+    // An autoscaler writes to the same subresource.
+    const scaleTo = (replicas: number) => cluster.kubectl(['scale', WORKER, `--replicas=${replicas}`]);
+    const readWorker = async () => {
+      const { replicas, template } = JSON.parse(await cluster.kubectl(['get', WORKER, '--output=json'])).spec;
+      return { replicas, tag: template.spec.containers[0].image.split(':')[1] };
+    };
+    afterEach(() => cluster.helm(['uninstall', 'scaled', '--no-hooks']));
+
+    it("RUN-31 with the manual's values for KEDA, it changes the image and keeps the number of pods", async () => {
+      await deploy('1', external);
+      await scaleTo(3);
+      await deploy('2', external);
+      expect(await readWorker()).to.deep.equal({ replicas: 3, tag: '2' });
+      expect(await cluster.list('horizontalpodautoscalers')).to.deep.equal([]);
+    });
+
+    for (const [remedy, values, options, replicas] of [
+      ['autoscaling.external', external, [], 3],
+      ['--force-conflicts', {}, ['--force-conflicts'], 2],
+    ] as const)
+      it(`RUN-31 with fixed replicas it fails with a conflict, which ${remedy} ends`, async () => {
+        await deploy('1', {});
+        await scaleTo(3);
+        expect(await refusalOf(deploy('2', {}))).to.match(/conflict.*\.spec\.replicas/s);
+        expect(await readWorker()).to.deep.equal({ replicas: 3, tag: '1' });
+        await deploy('2', values, ...options);
+        expect(await readWorker()).to.deep.equal({ replicas, tag: '2' });
       });
   });
 

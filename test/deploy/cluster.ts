@@ -13,7 +13,8 @@ import { DEPLOY_FOLDER, fromCondaForge, log, run } from './programs.ts';
 
 const FOLDER = join(DEPLOY_FOLDER, 'cluster');
 const KUBECONFIG = join(FOLDER, 'kubeconfig');
-const PACKAGES = ['kubernetes-server=1.34', 'kubernetes-client=1.34', 'kubernetes-helm=3.19', 'etcd=3.4'];
+/** The first package names the folder of all, so a download with Helm 3 is not taken for this one. */
+const PACKAGES = ['kubernetes-helm=4.2', 'kubernetes-server=1.34', 'kubernetes-client=1.34', 'etcd=3.4'];
 const NAMESPACE = 'settlement';
 const START_DEADLINE_MS = 180_000;
 

@@ -75,8 +75,8 @@ describe('the manual’s autoscaler', function () {
   it('MON-9 it keeps a pod, takes no missing result for 0, and the chart counts its most pods', () => {
     expect(spec.minReplicaCount).to.be.at.least(1);
     expect(ignoreNullValues).to.equal('false');
-    expect(parse(getBlock(PAGE, 'worker: { replicas:')).worker).to.deep.equal({
-      replicas: spec.maxReplicaCount,
+    expect(parse(getBlock(PAGE, 'autoscaling: { external:')).worker).to.deep.equal({
+      autoscaling: { external: true, maxReplicas: spec.maxReplicaCount },
     });
   });
 
