@@ -221,6 +221,7 @@ describe('deployment of the monitoring', () => {
     expect(services.grafana!.environment).to.include({
       GF_AUTH_ANONYMOUS_ENABLED: 'true',
       GF_AUTH_ANONYMOUS_ORG_ROLE: 'Viewer',
+      GF_PLUGINS_PREINSTALL_AUTO_UPDATE: 'false',
     });
     const uids = Object.values(dashboards).map(({ uid }) => uid);
     expect(new Set(uids).size).to.equal(uids.length);
