@@ -25,7 +25,7 @@ const share = () => z.coerce.number().min(0).max(1);
 
 const servers = {
   DATABASE_URL: databaseAddress().describe(
-    '`mysql://user:password@host:3306/rooftally`. MySQL 8.4 or 9.x; MySQL 8.0.33 and MariaDB 10.11 or later work too. MySQL below 8.0.21, TiDB and OceanBase are refused. Of a cluster, name the primary endpoint, never one that sends reads to replicas. `start` and `demo` run their own server without it.',
+    '`mysql://user:password@host:3306/rooftally`. MySQL 8.4 or 9.x; MySQL 8.0.33 and MariaDB 10.11 or later work too. MySQL below 8.0.21, TiDB and OceanBase are refused. Named locks (`GET_LOCK`) must work; Percona XtraDB Cluster forbids them by default. Of a cluster, name the primary endpoint, never one that sends reads to replicas. `start` and `demo` run their own server without it.',
   ),
   ROOFTALLY_DATABASE_TLS: z
     .enum(['off', 'required'])

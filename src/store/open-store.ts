@@ -8,6 +8,7 @@ import { tlsFaultOf } from '../errors/tls-fault.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
 import { refuseUnfinishedRestore } from './backups/whole-database.ts';
 import { isDatabaseUnavailable } from './database-unavailable.ts';
+import type { Db } from './db.ts';
 import { requireAllowedRelease } from './installation/releases.ts';
 import {
   refuseUnsupportedReleases,
@@ -137,7 +138,8 @@ export interface MigrateOptions {
  * nothing to do.
  * @returns the names of the migrations that were run, in order
  * @throws Failure `MIGRATION_BUSY` if another process holds the lock for five minutes, `TABLE_IN_USE`,
- * `RELEASE_TOO_OLD`, `OLDER_RELEASE_RUNS`, or `DATABASE_NOT_READY` if the connection pool is too small
+ * `RELEASE_TOO_OLD`, `OLDER_RELEASE_RUNS`, or `DATABASE_NOT_READY` if the connection pool is too small or the
+ * server is not suitable
  */
 export async function migrate(store: Store, options: MigrateOptions = {}): Promise<string[]> {
   const poolMax = store.orm.config.get('pool').max ?? MIGRATION_CONNECTIONS;
@@ -155,15 +157,7 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
   // `GET_LOCK` belongs to a connection. The transaction only keeps these statements on the same one.
   return store.transaction('migrate', async (tx) => {
     await tx.change(sql`SET SESSION wait_timeout = ${MIGRATION_IDLE_TIMEOUT_S}`);
-    const { locked } = await tx.one(
-      sql`SELECT GET_LOCK(${MIGRATION_LOCK}, ${MIGRATION_LOCK_WAIT_S}) ${AS.numericOrNull('locked')}`,
-    );
-    if (Number(locked) !== 1) {
-      throw new Failure(
-        'MIGRATION_BUSY',
-        'Another process has been migrating for five minutes; look at it, then start again',
-      );
-    }
+    await takeMigrationLock(tx);
     try {
       const stopped = await refuseUnsupportedReleases(store);
       const names = await runMigrations(store, options);
@@ -174,6 +168,24 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
       await tx.change(sql`SET SESSION wait_timeout = ${USUAL_IDLE_TIMEOUT_S}`);
     }
   });
+}
+
+async function takeMigrationLock(db: Db): Promise<void> {
+  const { locked } = await db
+    .one(sql`SELECT GET_LOCK(${MIGRATION_LOCK}, ${MIGRATION_LOCK_WAIT_S}) ${AS.numericOrNull('locked')}`)
+    .catch((error) => Promise.reject(isDatabaseUnavailable(error) ? error : noNamedLocks(error)));
+  if (locked === null) throw noNamedLocks(new Error('the result was NULL'));
+  if (Number(locked) !== 1) {
+    throw new Failure(
+      'MIGRATION_BUSY',
+      'Another process has been migrating for five minutes; look at it, then start again',
+    );
+  }
+}
+
+function noNamedLocks(cause: unknown): Failure {
+  const text = `The database has refused a lock (${textOf(cause)}). Rooftally needs named locks (GET_LOCK), so that only one process migrates. Use a MySQL or MariaDB with one primary, and a proxy that passes them on. Percona XtraDB Cluster allows them only with pxc_strict_mode=PERMISSIVE; all processes must then reach the same node`;
+  return new Failure('DATABASE_NOT_READY', text, { retryable: false, affects: 'platform', cause });
 }
 
 /** Retries while a table is in use. This is safe, because each migration can be run again from its beginning. */

@@ -112,6 +112,33 @@ describe('store: row locks', () => {
     expect((await refusalOf(migrate(store))).code).to.equal('MIGRATION_BUSY');
   });
 
+  it('RUN-3 a database that refuses named locks is refused with advice', async () => {
+    // Percona XtraDB Cluster fails the statement. NULL is the function's own result for an error.
+    for (const [call, reason] of [
+      ['NO_SUCH_LOCK(?, ?)', /NO_SUCH_LOCK|FUNCTION/],
+      ['NULL + (? = ?)', /NULL/],
+    ] as const) {
+      store.rewrite = (statement) => statement.replace('GET_LOCK(?, ?)', call);
+      const refusal = await refusalOf(migrate(store));
+      expect(refusal, call).to.include({ code: 'DATABASE_NOT_READY', retryable: false });
+      expect(refusal.message)
+        .to.match(reason)
+        .and.to.match(/named locks \(GET_LOCK\).*pxc_strict_mode/);
+    }
+  });
+
+  it('an outage during the wait for the lock of a migration is not taken for a refusal of named locks', async () => {
+    const outage = Object.assign(new Error('Server shutdown in progress'), {
+      errno: 1053,
+      sqlState: '08S01',
+    });
+    store.rewrite = (statement) => {
+      if (statement.includes('GET_LOCK')) throw outage;
+      return statement;
+    };
+    expect((await refusalOf(migrate(store))).message).not.to.include('named locks');
+  });
+
   // With this rewrite, the migration gets its lock only if the idle timeout is long enough. Otherwise `migrate` throws.
   it('the session of a migration may be idle for an hour, and releases its lock at the end', async () => {
     store.rewrite = (statement) =>
