@@ -186,7 +186,9 @@ const work = {
     5_000,
     30_000,
     'with a shorter lease, waiting for a lock would be treated as a crash (ENG-12)',
-  ).describe('The slots of a process that no longer responds are free again after this time at the latest; 5000 to 60000.'),
+  ).describe(
+    'The slots of a process that no longer responds are free again after this time at the latest; 5000 to 60000.',
+  ),
   ROOFTALLY_STATION_LEASE_MS: leaseDuration(
     1_000,
     20_000,
@@ -217,7 +219,9 @@ const work = {
   ROOFTALLY_WAKE_SHARE: share()
     .default(1)
     .describe('Share of these wakes that are sent, from 0 to 1. The scan finds the other tasks.'),
-  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe('How often the scheduler looks for due work. While tasks run, it looks four times as often.'),
+  ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000).describe(
+    'How often the scheduler looks for due work. While tasks run, it looks four times as often.',
+  ),
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000).describe(
     'An account whose refresh takes longer than this fails.',
   ),
