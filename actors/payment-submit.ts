@@ -12,7 +12,6 @@
 import { failSubmitOf } from '../src/actions/payments/orders/fail-submit.ts';
 import { runPhase } from '../src/actions/payments/orders/run-phase.ts';
 import { submitDataOf } from '../src/actions/payments/orders/submit-context.ts';
-import { readSubmitData } from '../src/domain/payments/orders/payment-submit.ts';
 import type { StageName } from '../src/domain/tasks/stage.ts';
 import type {
   ClaimedTask,
@@ -54,8 +53,9 @@ async function onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): 
 
 /**
  * Called when the task does not go on by itself: its attempts are used up, its error is permanent, it crashed too
- * often, or a person cancelled it. If the version is not published yet, the submit has then failed permanently, and its
- * locks are released (LCK-3). A published version keeps its locks, and the phase waits for a person.
+ * often, or a person cancelled it. If the version is not published yet, the submit has then failed permanently: its
+ * locks are released, and its task ends (LCK-3).
+ * A published version keeps its locks, and the phase waits for a person.
  */
 async function onStatusChange(
   tx: Transaction,
@@ -63,9 +63,5 @@ async function onStatusChange(
   change: StatusChange,
   reason: string,
 ): Promise<void> {
-  const data = readSubmitData(task.taskData);
-  // Without the data, the submit is not known. The inspection finds the version that waits without a task.
-  if (change === 'REOPENED' || data === null) return;
-  const { phase, paymentOrderVersionId: versionId } = data;
-  await failSubmitOf(tx, { phase, versionId, reason, actor: task.taskCode });
+  if (change !== 'REOPENED') await failSubmitOf(tx, task, reason);
 }

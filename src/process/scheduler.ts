@@ -20,6 +20,7 @@ import { warnOfDisk } from '../actions/messages/jobs/warn-of-disk.ts';
 import { countMonths } from '../actions/overview/jobs/count-months.ts';
 import { renewStaleAccounts } from '../actions/owed/jobs/renew-accounts.ts';
 import { forgetNonces } from '../actions/partners/jobs/forget-nonces.ts';
+import { endFailedSubmits } from '../actions/payments/jobs/end-failed-submits.ts';
 import { findInvalidSessions } from '../actions/payments/jobs/find-invalid-sessions.ts';
 import { noticeRestore } from '../actions/payments/jobs/notice-restore.ts';
 import { numberCompletions } from '../actions/pushes/jobs/number-completions.ts';
@@ -90,6 +91,7 @@ export function buildJobs(
   return [
     bindEarlierQuestions(),
     convertAcceptedAmounts(),
+    endFailedSubmits(),
     keepSlots(),
     noticeRestore(
       hasWebhooks ? (tx, missingSince) => insertNews(tx, webhooks, { kind: 'DATA_GAP', missingSince }) : null,

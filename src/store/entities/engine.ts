@@ -38,6 +38,7 @@ export const Task = defineTable({
     { name: 'idx_task_push', properties: ['pushId', 'stage', 'status'] },
     { name: 'idx_task_business_key', properties: ['businessKey'] },
     { name: 'idx_task_outage', properties: ['outageSince'] },
+    { name: 'idx_task_stopped', properties: ['activation'] },
   ],
   uniques: [{ name: 'uk_task_code_business', properties: ['taskCode'] }],
   properties: {

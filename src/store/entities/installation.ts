@@ -109,7 +109,7 @@ export const AllowedRelease = defineTable({
   properties: { name: text(32).primary(), seenTime: createdAt() },
 });
 
-export type ConversionName = 'bind-earlier-questions' | 'convert-accepted-amounts';
+export type ConversionName = 'bind-earlier-questions' | 'convert-accepted-amounts' | 'end-failed-submits';
 
 /** A migration adds the row, and the scheduler's job of the same name converts the stored data once (RUN-60). */
 export const DataConversion = defineTable({

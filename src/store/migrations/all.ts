@@ -100,6 +100,7 @@ import { Migration20270606DataMarks } from './20270606-data-marks.ts';
 import { Migration20270610IgnoredFields } from './20270610-ignored-fields.ts';
 import { Migration20270612FinalReasons } from './20270612-final-reasons.ts';
 import { Migration20270620TokenDuties } from './20270620-token-duties.ts';
+import { Migration20270621StoppedTasks } from './20270621-stopped-tasks.ts';
 import { Migration20270625RecentRows } from './20270625-recent-rows.ts';
 
 export const migrations = [
@@ -203,5 +204,6 @@ export const migrations = [
   Migration20270610IgnoredFields,
   Migration20270612FinalReasons,
   Migration20270620TokenDuties,
+  Migration20270621StoppedTasks,
   Migration20270625RecentRows,
 ];

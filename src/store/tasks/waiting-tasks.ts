@@ -78,6 +78,15 @@ export async function cancelIfWaiting(db: Db, id: string, reason: TaskError): Pr
   return matched === 1;
 }
 
+/** Ends a failed task that no retry could continue. It keeps its error. */
+export async function cancelIfFailed(db: Db, id: string): Promise<boolean> {
+  const matched = await db.change(
+    sql`UPDATE ${t} SET ${assign(t, { status: TaskStatus.CANCELLED })}, ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
+      WHERE ${t.id} = ${id} AND ${is(t.status, TaskStatus.FAILED)}`,
+  );
+  return matched === 1;
+}
+
 /** Lists tasks that match one of the codes or one of the business keys, by id (ENG-4). */
 export async function listTasksBySelectors(
   db: Db,

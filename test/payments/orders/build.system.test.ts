@@ -13,7 +13,7 @@
  */
 
 import { expect } from 'chai';
-import { findWorkUnderWay } from '../../../src/actions/payments/selection/find-work-under-way.ts';
+import { endFailedSubmits } from '../../../src/actions/payments/jobs/end-failed-submits.ts';
 import { submitTaskCode } from '../../../src/domain/payments/orders/payment-submit.ts';
 import { Place } from '../../../src/domain/pushes/place.ts';
 import { errorTextIn } from '../../../src/domain/tasks/task-error.ts';
@@ -24,6 +24,7 @@ import { SelectionSessionTable } from '../../../src/store/entities/selection.ts'
 import { listReservableBills } from '../../../src/store/payments/orders/reservations.ts';
 import { listOrderVersions } from '../../../src/store/payments/session-and-order-lists.ts';
 import { alias, pick, row, sql } from '../../../src/store/statement.ts';
+import { countRowsRead } from '../../support/database/rows-read.ts';
 import {
   Batches,
   Differences,
@@ -36,7 +37,8 @@ import {
   Tasks,
   Versions,
 } from '../../support/database/tables.ts';
-import { endLease, readTask } from '../../support/engine/engine.ts';
+import { requestConversion, runConversion } from '../../support/engine/conversions.ts';
+import { endLease, makeTasks, readTask } from '../../support/engine/engine.ts';
 import { changeTasks, getTask, makeTasksDue } from '../../support/engine/tasks.ts';
 import {
   type Columns,
@@ -473,7 +475,6 @@ describe('payment: build', () => {
       const { partnerOrgId } = roofs;
       const { sessionId } = await submitAll(world, roofs);
       const { platformStationId, partnerBillId, acceptNo } = roofs.bills[0]!;
-      const bills = await listReservableBills(store, sessionId, [platformStationId]);
       // For each stage, a request that creates a task of this stage for the bill of January.
       const causes = {
         'account-shard': () =>
@@ -496,10 +497,32 @@ describe('payment: build', () => {
         const { id } = await getTask(store, { partnerOrgId, stage, status: TaskStatus.PENDING });
         for (const status of ['PENDING', 'RUNNING', 'FAILED', 'SUCCESS'] as const) {
           await changeTasks(store, { id }, { status: TaskStatus[status] });
-          const found = await store.transaction('test', (tx) => findWorkUnderWay(tx, partnerOrgId, bills));
-          expect([...found], `${stage} ${status}`).to.deep.equal(status === 'SUCCESS' ? [] : [partnerBillId]);
+          const found = (await listReservableBills(store, sessionId, [platformStationId]))
+            .filter(({ obstacles }) => obstacles.includes('WORK_UNDER_WAY'))
+            .map((one) => one.partnerBillId);
+          expect(found, `${stage} ${status}`).to.deep.equal(status === 'SUCCESS' ? [] : [partnerBillId]);
         }
       }
+    });
+
+    it('DEC-24 a list reads the unfinished tasks once, and not for each of its bills', async () => {
+      const { store } = world;
+      const roofs = await makePayableRoofs(world, { stations: 20 });
+      const { partnerOrgId } = roofs;
+      const { sessionId } = await submitAll(world, roofs);
+      const countReads = async () => {
+        const before = await countRowsRead(store);
+        await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}&state=TO_PAY`);
+        await world.plane.ask('GET', `/payment-sessions/${sessionId}/candidates`);
+        return (await countRowsRead(store)) - before;
+      };
+      const withoutWork = await countReads();
+      const codes = Array.from({ length: 500 }, (_, at) => `backlog ${at}`);
+      await makeTasks(store, codes, { stage: 'account-shard', partner_org_id: partnerOrgId });
+      const withWork = await countReads();
+      await changeTasks(store, { partnerOrgId, stage: 'account-shard' }, { status: TaskStatus.SUCCESS });
+      console.log(withoutWork, withWork);
+      expect(withWork - withoutWork).to.be.below(30 * codes.length);
     });
 
     it('DEC-11 DEC-24 if a bill that was selected by its id is being processed, the build fails and succeeds after a retry', async () => {
@@ -564,6 +587,31 @@ describe('payment: build', () => {
         locks: { RELEASED: 1 },
         releases: { BUILD_FAILED: TaskStatus.SUCCESS },
       });
+    });
+
+    it('LCK-3 MON-11 the task of a submit that was given up ends with its error, also if 0.7.0 has left it failed', async () => {
+      const roofs = await makePayableRoofs(world, { stations: 1 });
+      const submit = await submitAll(world, roofs);
+      await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
+      await world.drain(roofs.partnerOrgId);
+      const ended = { status: TaskStatus.CANCELLED, errorCode: 'NOTHING_TO_PAY' };
+      const { id, taskCode, ...task } = await buildTask(submit);
+      expect(task).to.include(ended);
+      const { items } = await ask(world, '/tasks/run', { stage: 'payment-submit', taskCode });
+      expect(items[0]!.outcome).to.equal('SKIPPED');
+
+      // A phase of a published order can be retried, so its task stays.
+      const other = await makePayableRoofs(world, { stations: 1 });
+      const published = await submitAll(world, other);
+      await world.drain(other.partnerOrgId);
+      const laterPhase = { taskCode: submitTaskCode(published.versionId, 'AUDIT_PLAN') };
+      const failed = { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount };
+      for (const which of [{ id }, laterPhase]) await changeTasks(world.store, which, failed);
+      await requestConversion(world.store, 'end-failed-submits');
+      await runConversion(world.engine, endFailedSubmits());
+      expect(await buildTask(submit)).to.include(ended);
+      expect(await getTask(world.store, laterPhase)).to.include({ status: TaskStatus.FAILED });
+      await changeTasks(world.store, laterPhase, { status: TaskStatus.SUCCESS });
     });
 
     it('PAY-3 a build fails if a selected bill is missing from its version', async () => {
@@ -652,11 +700,11 @@ describe('payment: build', () => {
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
       await build(roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'VERIFIED' });
-      // Make the failed task due, as a manual run does.
+      // Make the task due, as a manual run does with a task that a process of 0.7.0 has left failed.
       await changeTasks(
         world.store,
         { taskCode: submitTaskCode(submit.versionId, 'BUILD') },
-        { manuallyDue: 1, nextExecuteTime: sql`NOW(3)` },
+        { status: TaskStatus.FAILED, manuallyDue: 1, nextExecuteTime: sql`NOW(3)` },
       );
       await build(roofs);
       expect((await buildTask(submit)).errorCode).to.equal('SUBMIT_GIVEN_UP');

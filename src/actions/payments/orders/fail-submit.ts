@@ -3,7 +3,11 @@
  * the bill locks is requested, in the transaction that ends the phase's task. A build that may still be retried keeps
  * its locks.
  */
-import { INVALID_REVISE, type SubmitPhase } from '../../../domain/payments/orders/payment-submit.ts';
+import {
+  INVALID_REVISE,
+  readSubmitData,
+  type SubmitPhase,
+} from '../../../domain/payments/orders/payment-submit.ts';
 import { type TaskError, taskError } from '../../../domain/tasks/task-error.ts';
 import type { TaskResult } from '../../../engine/stage-handler.ts';
 import { assert } from '../../../errors/errors.ts';
@@ -11,6 +15,8 @@ import { PaymentOrderVersion } from '../../../store/entities/payment.ts';
 import { SelectionSession } from '../../../store/entities/selection.ts';
 import { lockOrder } from '../../../store/payments/orders/payment-orders.ts';
 import { lockBatch } from '../../../store/payments/orders/submit-batches.ts';
+import type { TaskRow } from '../../../store/tasks/tasks.ts';
+import { cancelIfFailed } from '../../../store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../../store/transaction.ts';
 import { acceptLockRelease } from '../locks/accept-lock-release.ts';
 import { STATUS_OF_PHASE, type Submit } from './submit-context.ts';
@@ -25,17 +31,28 @@ interface SubmitFailure {
 }
 
 /**
- * Called when the phase's task has failed permanently or was cancelled; `reason` is its error code. Does nothing if the
- * version has passed this phase or was already given up, or if it is published and so must keep its locks.
+ * Called when the phase's task has failed permanently or was cancelled; `reason` is its error code. A published version
+ * keeps its locks, and its task waits for a retry. No retry can continue a version that was given up, so its task ends.
  */
-export async function failSubmitOf(
+export async function failSubmitOf(tx: Transaction, task: TaskRow, reason: string): Promise<void> {
+  const data = readSubmitData(task.taskData);
+  // Without the data, the submit is not known. The inspection finds the version that waits without a task.
+  if (data === null) return;
+  const { phase } = data;
+  const version = await tx.lock(PaymentOrderVersion, data.paymentOrderVersionId);
+  if (version === null || version.versionBuildStatus === 'PUBLISHED') return;
+  if (version.versionBuildStatus === STATUS_OF_PHASE[phase])
+    await giveUp(tx, version, { phase, reason, actor: task.taskCode });
+  await cancelIfFailed(tx, task.id);
+}
+
+async function giveUp(
   tx: Transaction,
-  ended: { phase: SubmitPhase; versionId: string; reason: string; actor: string },
+  version: PaymentOrderVersion,
+  ended: { phase: SubmitPhase; reason: string; actor: string },
 ): Promise<void> {
-  const { phase, versionId } = ended;
-  const version = await tx.lock(PaymentOrderVersion, versionId);
-  if (version === null || version.versionBuildStatus !== STATUS_OF_PHASE[phase]) return;
-  if (version.versionBuildStatus === 'PUBLISHED') return;
+  const { phase } = ended;
+  const versionId = version.id;
   // The order's row is not changed here. Each step of a submit locks version, order, session and batch in this sequence.
   await lockOrder(tx, version.paymentOrderId);
   const session = await tx.lock(SelectionSession, version.sessionId);
