@@ -8,7 +8,7 @@ import { takeTurn } from '../../src/engine/take-turn.ts';
 import { TurnGate } from '../../src/engine/turn-gate.ts';
 import { Failure } from '../../src/errors/errors.ts';
 import type { Store } from '../../src/store/store.ts';
-import { countRunningTasks, listWaitingWork } from '../../src/store/tasks/task-figures.ts';
+import { countUnfinishedWork } from '../../src/store/tasks/unfinished-work.ts';
 import { monotonicMs } from '../../src/telemetry/clock.ts';
 import { silentObserver } from '../../src/telemetry/metrics/observer.ts';
 
@@ -21,17 +21,14 @@ const POLL_MS = 20;
 export async function finishLedgerWork(store: Store, partnerOrgIds: readonly string[]): Promise<void> {
   const engine = ledgerEngine(store);
   const endMs = monotonicMs() + DEADLINE_MS;
-  const listOpenWork = async () =>
-    (await listWaitingWork(store)).filter(
-      ({ stage, partnerOrgId }) => engine.handlers.has(stage) && partnerOrgIds.includes(partnerOrgId),
-    );
-  const isRunning = async () =>
-    [...(await countRunningTasks(store))].some(([stage, count]) => engine.handlers.has(stage) && count > 0);
   while (monotonicMs() < endMs) {
-    const work = await listOpenWork();
-    // A task that ends between two statements may have created the next one, so the waiting work is read again.
-    if (work.length === 0 && !(await isRunning()) && (await listOpenWork()).length === 0) return;
-    for (const { stage, partnerOrgId } of work)
+    const work = await countUnfinishedWork(store, {
+      stages: [...engine.handlers.keys()],
+      kinds: ['waiting', 'running'],
+    });
+    const waiting = work.filter((one) => one.kind === 'waiting' && partnerOrgIds.includes(one.partnerOrgId));
+    if (waiting.length === 0 && !work.some(({ kind, count }) => kind === 'running' && count > 0)) return;
+    for (const { stage, partnerOrgId } of waiting)
       await takeTurn(
         engine,
         engine.handlers.get(stage)!,

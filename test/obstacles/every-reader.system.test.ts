@@ -5,6 +5,7 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect } from 'chai';
+import { requestRefresh } from '../../src/actions/ledger/refresh-accounts.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { BILL_STATE_WORDS, BILL_STATES, showsReason } from '../../src/domain/obstacles/bill-state.ts';
 import {
@@ -15,6 +16,7 @@ import {
   stateOf,
 } from '../../src/domain/obstacles/obstacles.ts';
 import { BANK_PRESETS } from '../../src/domain/payments/lists/bank-presets.ts';
+import { listDifferencesOfBills } from '../../src/store/ledger/difference-of-bill.ts';
 import { openTreasury, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import type { BodyOf } from '../support/api/answer-types.ts';
 import { decideOrder } from '../support/api/approval.ts';
@@ -72,7 +74,9 @@ const AT_REST: Record<string, (scene: Scene & { before: Today }, code: Planted) 
   async 'owed/roofs.ts'({ partnerOrgId }, code) {
     const { platformStationId } = (await get(`/partner-bills?partnerOrgId=${partnerOrgId}`)).items[0]!;
     const { accounts } = await get(`/own-stations/${platformStationId}/accounts`);
-    expect(accounts[0]!.parts.some(({ reason }) => reason === 'TO_PAY')).to.equal(code === null);
+    // The accounts are stored, and the work under way renews them when it ends.
+    const isToPay = code === null || code === 'WORK_UNDER_WAY';
+    expect(accounts[0]!.parts.some(({ reason }) => reason === 'TO_PAY')).to.equal(isToPay);
   },
   async 'overview/today.ts'({ month, before }, code) {
     const today = await get(`/today?month=${month}`);
@@ -216,7 +220,9 @@ describe('obstacles: every reader gives the same answer', () => {
   it('OBS-1 every obstacle is planted, and every statement that reads obstacles is asked', () => {
     expect(PLANTS).to.have.all.keys(OBSTACLE_CODES);
     expect(OBSTACLE_CODES.filter((code) => PLANTS[code].arisesLater)).to.deep.equal(
-      OBSTACLE_CODES.filter((code) => isLookedUp(code) && code !== 'MONTH_IN_OTHER_ORDER'),
+      OBSTACLE_CODES.filter(
+        (code) => isLookedUp(code) && !['MONTH_IN_OTHER_ORDER', 'WORK_UNDER_WAY'].includes(code),
+      ),
     );
     expect(filesWith(/\/obstacles\/(look-ups|bill-obstacles)\.ts|obstaclesOfSnapshot/)).to.have.members(
       Object.keys({ ...AT_REST, ...IN_AN_ORDER }),
@@ -254,6 +260,25 @@ describe('obstacles: every reader gives the same answer', () => {
         const scene = await makeScene(office, addMonths('2020-01', scenes++));
         await read(scene, code, async () => plantOf(code).plant?.(scene));
       });
+
+  for (const [file, read] of Object.entries(IN_AN_ORDER).filter(
+    ([file]) => !file.endsWith('reservations.ts'),
+  ))
+    it(`OBS-1 DEC-24 work under way is no obstacle once an order has fixed the amount: ${file}`, async () => {
+      const scene = await makeScene(office, addMonths('2020-01', scenes++));
+      const { store, partnerOrgId, station, month } = scene;
+      await read(scene, null, () =>
+        store.transaction('test', async (tx) => {
+          const months = [{ platformStationId: station, billYearMonth: month }];
+          await requestRefresh(
+            tx,
+            'TEST',
+            partnerOrgId,
+            await listDifferencesOfBills(tx, partnerOrgId, months),
+          );
+        }),
+      );
+    });
 
   // For example, our own bill is lowered, or the partner begins to pay by itself.
   for (const code of OBSTACLE_CODES.filter((one) => OBSTACLES[one].when === 'status'))

@@ -20,6 +20,7 @@ import { insertRow } from '../support/rows/factory.ts';
 import { givePayees, givePayingAccounts } from '../support/rows/payees.ts';
 import { payEarlier } from '../support/worlds/earlier-payments.ts';
 import { makePayableRoofs, type PayableRoofsOptions, submitAll, verify } from '../support/worlds/payments.ts';
+import { acceptPush, bill as pushedBill } from '../support/worlds/stages.ts';
 
 export type Scene = Awaited<ReturnType<typeof makeScene>>;
 
@@ -166,4 +167,9 @@ export const PLANTS: Readonly<Record<ObstacleCode, Plant>> = {
     givePayingAccounts(store, [companyId], { isWaiting: true }),
   ),
   PAYING_ACCOUNT_HELD: hold('paying'),
+  // The partner has pushed the bill again, and no worker has taken the push yet.
+  WORK_UNDER_WAY: {
+    plant: ({ store, partnerOrgId, roofs, month }) =>
+      acceptPush(store, partnerOrgId, [{ mapping: roofs.mappings[0]!, bills: [pushedBill(month)] }]),
+  },
 };

@@ -17,7 +17,7 @@ import { noSuchOrder, noSuchSession, orderNotOpen } from '../../src/actions/paym
 import { listCandidatesRoute, showCandidateTotals } from '../../src/api/payments/selection/session-bills.ts';
 import type { Db } from '../../src/store/db.ts';
 import { listHoldersOfStations } from '../../src/store/ledger/holders.ts';
-import { listPlatformChangesDue } from '../../src/store/ledger/platform-changes.ts';
+import { isPlatformChangeDue } from '../../src/store/ledger/platform-changes.ts';
 import { listOrderBills } from '../../src/store/payments/orders/order-bill-lists.ts';
 import { readOrderFigures } from '../../src/store/payments/orders/order-figures.ts';
 import type { OrderRow } from '../../src/store/payments/orders/payment-orders.ts';
@@ -413,16 +413,15 @@ describe('payment: lists', () => {
       const stations = [
         { platformStationId: '3', bills: [{ billYearMonth: '2026-09' }, { billYearMonth: '2026-10' }] },
       ];
+      const key = { partner: sql`1`, station: sql`3`, month: sql`'2026-10'` };
       return expectCases(
         world.store,
         { task: { stage: 'income-diff', task_data: JSON.stringify({ requestparams: { stations } }) } },
-        async (db) => [
-          ...(await listPlatformChangesDue(db, '1', [{ platformStationId: '3', month: '2026-10' }])),
-        ],
+        async (db) => (await db.many(sql`SELECT 1 FROM DUAL WHERE ${isPlatformChangeDue(key)}`)).length,
         [
-          [{}, ['3/2026-10']],
-          [{ task: OTHER.push }, []],
-          [{ task: { stage: 'account-shard' } }, []],
+          [{}, 1],
+          [{ task: OTHER.push }, 0],
+          [{ task: { stage: 'account-shard' } }, 0],
         ],
       );
     });

@@ -8,7 +8,6 @@ import { expect } from 'chai';
 import { requirePublishedVersion } from '../../src/actions/payments/orders/lock-order.ts';
 import { requireApproved } from '../../src/actions/payments/orders/second-person.ts';
 import { findAnswers, type IncomingEvent, storeAnswers } from '../../src/actions/payments/results/events.ts';
-import { findWorkUnderWay } from '../../src/actions/payments/selection/find-work-under-way.ts';
 import { requireSecondPerson } from '../../src/actions/users/second-person.ts';
 import { Place } from '../../src/domain/pushes/place.ts';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
@@ -46,6 +45,7 @@ import {
   selectNamed,
   selectOwnLockedBills,
 } from '../../src/store/payments/selection/session-bills.ts';
+import { openPushes } from '../../src/store/pushes/open-pushes.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { pick, type Statement, sql } from '../../src/store/statement.ts';
 import { hasPlatformBills, listBillsOfStations } from '../../src/store/stations/station-mapping-changes.ts';
@@ -538,11 +538,23 @@ describe('payment: rows that miss one condition', () => {
     });
 
     const underWay = async (tx: Transaction) =>
-      (await findWorkUnderWay(tx, rows.partnerOrgId, await reservable(tx))).size;
+      (await reservable(tx)).filter(({ obstacles }) => obstacles.includes('WORK_UNDER_WAY')).length;
+
+    /** A push is open while one of its rows is in progress (COV-4). */
+    const opened: Change = { title: 'open push', apply: (tx) => openPushes(tx, [rows.pushId]) };
+
+    it('DEC-24 a row whose comparison has failed is being processed, although its push is complete', () =>
+      expectFound(underWay, {
+        given: all(
+          place({ place: Place.DIFF_FAILED }),
+          laterTask({ stage: 'income-diff', status: TaskStatus.FAILED, ...ofPush() }),
+        ),
+        misses: [laterTask({ status: TaskStatus.CANCELLED }), place({ place: Place.CURRENT })],
+      }));
 
     it('DEC-24 a pushed row is being processed at each stage, and between two stages', () =>
       expectFound(underWay, {
-        given: place({ place: Place.STATION_PENDING }),
+        given: all(opened, place({ place: Place.STATION_PENDING })),
         hits: [
           ...[Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING].map((one) =>
             place({ place: one }),
@@ -564,7 +576,10 @@ describe('payment: rows that miss one condition', () => {
     it('DEC-24 a pushed row is being processed until its own snapshot is written', async () => {
       const { id } = await getTask(world.store, { taskCode: rows.taskCodes[3]! });
       await expectFound(underWay, {
-        given: place({ place: Place.SNAPSHOT_PENDING, snapshot_task_id: id, diff_id: rows.differenceId }),
+        given: all(
+          opened,
+          place({ place: Place.SNAPSHOT_PENDING, snapshot_task_id: id, diff_id: rows.differenceId }),
+        ),
         misses: [place({ place: Place.CURRENT }), place({ diff_id: OTHER })],
       });
     });
@@ -587,7 +602,12 @@ describe('payment: rows that miss one condition', () => {
       ];
       await expectFound(underWay, {
         given: refresh(rows.differenceId),
-        hits: [...hits, laterTask(ofPush())],
+        hits: [
+          ...hits,
+          ...[{}, { activation: 0 }, { status: TaskStatus.FAILED, retry_count: 99 }].map((state) =>
+            laterTask({ ...ofPush(), ...state }),
+          ),
+        ],
         misses: [...misses, refresh(OTHER)],
       });
       await expectFound(underWay, {

@@ -177,6 +177,14 @@ const TABLE = {
     words: { en: 'The paying account is on hold', zh: '付款账户已止付' },
     cure: { words: CHANGE_OR_FREE, page: '/bank-accounts?kind=PAYING&status=HELD' },
   },
+  // It ends by itself, so it comes last: a person can remove the other obstacles meanwhile.
+  WORK_UNDER_WAY: {
+    when: 'underWay',
+    state: 'BLOCKED',
+    actor: 'NOBODY',
+    allowsOffset: true,
+    words: { en: 'The bill is being updated', zh: '账单正在更新' },
+  },
 } as const satisfies Record<string, Obstacle> &
   Record<Exclude<PaymentStatus, 'PAYABLE' | 'PARTIALLY_PAID'>, Obstacle>;
 

@@ -74,7 +74,6 @@ export const PAYMENT_FLOW_WORDS: Words<PaymentFlow> = {
 export const REASON_AGAINST_WORDS: Words<ReasonAgainst> = {
   NO_SNAPSHOT: { en: 'Payment is not open for this month yet', zh: '该账期尚未开放付款' },
   BILL_GONE: { en: 'The bill no longer exists', zh: '账单已不存在' },
-  WORK_UNDER_WAY: { en: 'The bill is being updated', zh: '账单正在更新' },
   ...OBSTACLE_WORDS,
 };
 

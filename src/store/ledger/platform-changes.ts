@@ -10,8 +10,7 @@
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
 import type { Db } from '../db.ts';
 import { Task } from '../entities/engine.ts';
-import type { StationMonth } from '../payments/locks/bill-locks.ts';
-import { AS, alias, is, type Statement, sql } from '../statement.ts';
+import { alias, is, type Statement, sql } from '../statement.ts';
 import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const task = alias(Task, 'changed');
@@ -57,22 +56,4 @@ export async function hasCancelledPlatformChange(db: Pick<Db, 'maybeOne'>): Prom
   const found = await db.maybeOne(sql`SELECT 1 FROM ${task.by('idx_task_push')}
       WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff' AND ${is(task.status, TaskStatus.CANCELLED)} LIMIT 1`);
   return found !== null;
-}
-
-/** Returns those of these stations and months for which a change is due, as `platform station/month`. */
-export async function listPlatformChangesDue(
-  db: Db,
-  partnerOrgId: string,
-  stationMonths: readonly StationMonth[],
-): Promise<Set<string>> {
-  if (stationMonths.length === 0) return new Set();
-  const asked = { partner: sql`v.partnerOrgId`, station: sql`v.stationId`, month: sql`v.billYearMonth` };
-  const json = JSON.stringify(stationMonths.map((one) => [partnerOrgId, one.platformStationId, one.month]));
-  const rows =
-    await db.many(sql`SELECT v.stationId ${AS.text('platformStationId')}, v.billYearMonth ${AS.text('month')}
-      FROM JSON_TABLE(${json}, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]',
-        stationId BIGINT UNSIGNED PATH '$[1]',
-             billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[2]')) v
-      WHERE ${isPlatformChangeDue(asked)}`);
-  return new Set(rows.map((row) => `${row.platformStationId}/${row.month}`));
 }

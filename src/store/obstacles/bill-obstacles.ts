@@ -7,7 +7,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { isInOrder } from '../ledger/in-order-or-failed.ts';
 import { alias, type Columns, is, isNot, type Statement, sql } from '../statement.ts';
 import { isActiveIn } from '../stations/mapped-months.ts';
-import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from './look-ups.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles, WITHOUT_WORK } from './look-ups.ts';
 
 const bill = alias(PartnerBill, 'obstacle_bill');
 const account = alias(PartnerAccount, 'obstacle_account');
@@ -19,30 +19,41 @@ type ListedBill = Columns<'id' | 'paymentStatus'>;
 /** `ALL`: also what has arisen for a bill since an order has locked it. A search need not look that up. */
 export type Extent = 'ALL' | 'UP_TO_ORDER';
 
+type KnownAnswers = NonNullable<Parameters<typeof lookUpObstacles>[1]>;
+
+interface Conditions {
+  readonly status: Statement;
+  readonly inOrder: Statement;
+  lookUp(known: KnownAnswers): Statement;
+}
+
 /** Puts the three kinds of conditions together. Most stored bills are paid, and need no look-up at all. */
-export function obstaclesFrom(
-  { status, inOrder, lookedUp }: Readonly<Record<'status' | 'inOrder' | 'lookedUp', Statement>>,
-  extent: Extent,
-): Statement {
-  const own = sql`IF(${status} IN (${PAYABLE_STATUSES}), ${lookedUp}, ${status})`;
+export function obstaclesFrom({ status, inOrder, lookUp }: Conditions, extent: Extent): Statement {
+  const own = (known: KnownAnswers) =>
+    sql`IF(${status} IN (${PAYABLE_STATUSES}), ${lookUp(known)}, ${status})`;
   return sql`CASE WHEN ${status} = 'PAID' THEN 'PAID'
-    WHEN ${inOrder} THEN CONCAT_WS(',', 'LOCKED_BY_ORDER', ${extent === 'ALL' ? sql`NULLIF(${own}, '')` : null})
-    ELSE ${own} END`;
+    WHEN ${inOrder} THEN CONCAT_WS(',', 'LOCKED_BY_ORDER', ${extent === 'ALL' ? sql`NULLIF(${own(WITHOUT_WORK)}, '')` : null})
+    ELSE ${own({})} END`;
 }
 
 /** @param known conditions that the statement has at hand, or does not need */
 export function obstaclesOfBill(
   of: ListedBill,
   extent: Extent,
-  known: Partial<Record<'inOrder' | 'lookedUp', Statement>> = {},
+  known: Partial<Omit<Conditions, 'status'>> = {},
 ): Statement {
   return obstaclesFrom(
-    { status: of.paymentStatus, inOrder: isInOrder(of.id), lookedUp: lookUpForBill(of), ...known },
+    {
+      status: of.paymentStatus,
+      inOrder: isInOrder(of.id),
+      lookUp: (answers) => lookUpForBill(of, answers),
+      ...known,
+    },
     extent,
   );
 }
 
-function lookUpForBill(of: ListedBill): Statement {
+function lookUpForBill(of: ListedBill, known: KnownAnswers): Statement {
   const found = lookUpObstacles(
     {
       partner: bill.partnerOrgId,
@@ -50,7 +61,7 @@ function lookUpForBill(of: ListedBill): Statement {
       month: bill.billYearMonth,
       bill: bill.id,
     },
-    { outsideMapping: sql`NOT ${isActiveIn(mapping, bill.billYearMonth)}` },
+    { outsideMapping: sql`NOT ${isActiveIn(mapping, bill.billYearMonth)}`, ...known },
   );
   return sql`COALESCE((SELECT ${found} FROM ${bill.by('PRIMARY')}
     STRAIGHT_JOIN ${account.by('PRIMARY')} ON ${account.id} = ${bill.customerAccountId}
@@ -62,11 +73,11 @@ function lookUpForBill(of: ListedBill): Statement {
 /** The obstacles of an order's bill, apart from its lock. The look-ups are made whatever its status, because the order still pays it. */
 export function obstaclesInOrder(
   of: Columns<'partnerOrgId' | 'platformStationId' | 'billYearMonth' | 'partnerBillId'>,
-  known: Parameters<typeof lookUpObstacles>[1] = {},
+  known: KnownAnswers = {},
 ): Statement {
   const status = sql`(SELECT ${bill.paymentStatus} FROM ${bill.by('PRIMARY')}
     WHERE ${bill.id} = ${of.partnerBillId} AND ${isNot(bill.paymentStatus, PAYABLE_STATUSES)})`;
-  return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of), { ...LOCKS_CHECKED, ...known })}, ''))`;
+  return sql`CONCAT_WS(',', ${status}, NULLIF(${lookUpObstacles(columnsOf(of.partnerOrgId, of), { ...LOCKS_CHECKED, ...WITHOUT_WORK, ...known })}, ''))`;
 }
 
 /** The filters `state` and `obstacle`. Together with BEING_PAID, `obstacle` is the first one after the order's lock. */
@@ -89,7 +100,7 @@ export function hasFirstObstacle(of: ListedBill, wanted: readonly (ObstacleCode 
       wanted.some((code) => code === status || (code === 'LOCKED_BY_ORDER' && status !== 'PAID')) ||
       (looksUp && PAYABLE_STATUSES.includes(status)),
   );
-  const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? {} : { lookedUp: sql`NULL` });
+  const found = obstaclesOfBill(of, 'UP_TO_ORDER', looksUp ? {} : { lookUp: () => sql`NULL` });
   return sql`(${is(of.paymentStatus, statuses)}
     AND SUBSTRING_INDEX(${found}, ',', 1) IN (${wanted.map((code) => code ?? '')}))`;
 }

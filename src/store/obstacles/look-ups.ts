@@ -8,6 +8,7 @@ import type { BillColumns } from '../payments/results/paid-amounts.ts';
 import { accountGapOf } from '../payments/selection/account-gaps.ts';
 import { isPaidToOther } from '../payments/selection/double-payments.ts';
 import { hasPaymentStop } from '../payments/stops/payment-stops.ts';
+import { isBeingProcessed } from '../pushes/being-processed.ts';
 import { isBilledAfterLease } from '../rent-plans/ended-leases.ts';
 import { type Columns, joined, type Statement, sql } from '../statement.ts';
 import { isOutsideMapping } from '../stations/mapped-months.ts';
@@ -22,6 +23,7 @@ const LOOK_UPS: Readonly<Record<LookUpName, (bill: BillColumns) => Statement>> =
   openBankResult: hasOpenResult,
   paidToOther: isPaidToOther,
   accounts: accountGapOf,
+  underWay: isBeingProcessed,
 };
 
 const CODES_BY_LOOK_UP = Map.groupBy(
@@ -31,6 +33,9 @@ const CODES_BY_LOOK_UP = Map.groupBy(
 
 /** For a caller that itself refuses a month which any other order has. */
 export const LOCKS_CHECKED = { inOrderOfOther: sql`FALSE` };
+
+/** For a bill whose amount an order has fixed, and for stored results, which the work under way renews itself. */
+export const WITHOUT_WORK = { underWay: sql`FALSE` };
 
 /**
  * The codes that the look-ups find for a bill, in the table's order and with commas between them; '' for none.

@@ -27,7 +27,7 @@ import { DoublePaymentApproval } from '../entities/payment-result.ts';
 import { isoInstant } from '../instant.ts';
 import { type MonthsToRead, monthsAfter } from '../ledger/carried-books.ts';
 import { hasFailedPayment } from '../ledger/in-order-or-failed.ts';
-import { lookUpObstacles } from '../obstacles/look-ups.ts';
+import { lookUpObstacles, WITHOUT_WORK } from '../obstacles/look-ups.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { lastDayOfPlan } from '../rent-plans/rent-plans.ts';
 import { AS, alias, joined, outerAlias, type Picked, pick, sql } from '../statement.ts';
@@ -288,7 +288,7 @@ async function withBlockedBills(
   );
   if (payable.length === 0) return roofs;
   const rows = await db.many(
-    sql`SELECT asked.position ${AS.numeric('position')} FROM ${askedMonths(payable)} WHERE ${lookUpObstacles(ASKED)} <> ''`,
+    sql`SELECT asked.position ${AS.numeric('position')} FROM ${askedMonths(payable)} WHERE ${lookUpObstacles(ASKED, WITHOUT_WORK)} <> ''`,
   );
   for (const { position } of rows) {
     const { platformStationId, partnerBillId } = payable[Number(position) - 1]!;

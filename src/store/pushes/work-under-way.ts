@@ -1,9 +1,7 @@
 /**
- * Finds unfinished work that may still change the amounts of bills, so that they must not be paid yet (DEC-24): pushed
- * rows in progress, and account or snapshot tasks for their differences.
+ * Finds the pushed rows that are still in progress, so that their stations and months must not be changed yet.
  */
 
-import { NO_PUSH } from '../../domain/ids.ts';
 import { inSteps } from '../../domain/in-steps.ts';
 import { Place } from '../../domain/pushes/place.ts';
 import { stationTaskCode } from '../../domain/tasks/task-codes.ts';
@@ -12,8 +10,8 @@ import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { NO_REQUEST } from '../ledger/diff-handovers.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
-import { AS, alias, is, joined, pick, sql } from '../statement.ts';
-import { isUnfinished, UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
+import { alias, is, joined, pick, type Statement, sql } from '../statement.ts';
+import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const handover = alias(DiffHandover, 'h');
 const push = alias(Push, 'p');
@@ -22,32 +20,37 @@ const task = alias(Task, 't');
 const tasks = alias(Task);
 const rowPlace = alias(PushedRowPlace, 'w');
 
-const UNFINISHED = isUnfinished(task);
 /** A row whose comparison has failed counts too: its task is unfinished and may still change the difference. */
-const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
+export const IN_PROGRESS = [
+  Place.STATION_PENDING,
+  Place.DIFF_PENDING,
+  Place.DIFF_FAILED,
+  Place.ACCOUNT_PENDING,
+];
 
 /**
  * Whether a push has an unfinished task, with one look-up for each stage and status. With lists of values, a subquery
  * would use only the first column of the index, and read every task of the push.
  */
-const HAS_UNFINISHED_TASK = joined(
-  ['bill-station', 'income-diff', 'account-shard'].flatMap((stage) =>
-    UNFINISHED_STATUSES.map(
-      (status) => sql`(SELECT 1 FROM ${task.by('idx_task_push')}
-        WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = ${stage} AND ${is(task.status, status)} LIMIT 1)`,
+export const hasUnfinishedTask = (pushId: Statement) =>
+  joined(
+    ['bill-station', 'income-diff', 'account-shard'].flatMap((stage) =>
+      UNFINISHED_STATUSES.map(
+        (status) => sql`(SELECT 1 FROM ${task.by('idx_task_push')}
+        WHERE ${task.pushId} = ${pushId} AND ${task.stage} = ${stage} AND ${is(task.status, status)} LIMIT 1)`,
+      ),
     ),
-  ),
-  ' OR ',
-);
+    ' OR ',
+  );
 
 /**
  * The partner's pushes with an unfinished task, or with written stations that have no comparison task yet. Needs a few
  * index lookups for each push whose rows are not removed yet (RET-1).
  */
-export async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promise<string[]> {
+async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promise<string[]> {
   const rows = await db.many(
     sql`SELECT ${pick(push, 'pushId')} FROM ${push.by('idx_push_retired')}
-      WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND (${HAS_UNFINISHED_TASK})
+      WHERE ${push.partnerOrgId} = ${partnerOrgId} AND ${push.retiredAt} IS NULL AND (${hasUnfinishedTask(push.pushId)})
      UNION
      SELECT ${handover.pushId} FROM ${handover}
       WHERE ${handover.partnerOrgId} = ${partnerOrgId} AND ${handover.messageTaskId} = ${NO_REQUEST}`,
@@ -58,7 +61,7 @@ export async function listUnfinishedPushes(db: Db, partnerOrgId: string): Promis
 const CODES_PER_STATEMENT_MAX = 2000;
 
 /** Rows of these stations and pushes that are in progress, or at the given places, as `station number/month`. */
-export async function listRowsInProgress(
+async function listRowsInProgress(
   db: Db,
   pushIds: readonly string[],
   partnerStationNos: readonly string[],
@@ -91,47 +94,6 @@ async function listStationRanges(
     ranges.push(...rows.map((row) => row.taskData));
   }
   return ranges;
-}
-
-/**
- * Returns those of these differences that wait for a snapshot because of a pushed row. No row waits for a finished task,
- * so the rows of the station's earlier months are not read.
- */
-export async function listDifferencesAwaitingSnapshot(
-  db: Db,
-  snapshotCodes: readonly string[],
-  diffIds: readonly string[],
-): Promise<string[]> {
-  if (snapshotCodes.length === 0 || diffIds.length === 0) return [];
-  const rows = await db.many<{ diffId: string }>(
-    sql`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task.by('uk_task_code_business')}
-       STRAIGHT_JOIN ${rowPlace.by('idx_place_snapshot_task')} ON ${rowPlace.snapshotTaskId} = ${task.id}
-      WHERE ${task.taskCode} IN (${snapshotCodes}) AND ${UNFINISHED}
-        AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING}
-        AND ${rowPlace.diffId} IN (${diffIds})`,
-  );
-  return rows.map((row) => row.diffId);
-}
-
-/**
- * Returns those of these differences that an unfinished account task names. It searches the tasks of these pushes, and
- * those that came from no push, for example from a verification or a payment.
- */
-export async function listDifferencesToRefresh(
-  db: Db,
-  partnerOrgId: string,
-  pushIds: readonly string[],
-  diffIds: readonly string[],
-): Promise<string[]> {
-  if (diffIds.length === 0) return [];
-  const rows = await db.many(
-    sql`SELECT DISTINCT f.diffId ${AS.text('diffId')}
-       FROM ${task.by('idx_task_push')}
-       JOIN JSON_TABLE(${task.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
-      WHERE ${task.pushId} IN (${[NO_PUSH, ...pushIds]}) AND ${task.stage} = 'account-shard' AND ${UNFINISHED}
-        AND ${task.partnerOrgId} = ${partnerOrgId} AND f.diffId IN (${diffIds})`,
-  );
-  return rows.map((row) => row.diffId);
 }
 
 /** Whether the station stage may still write a bill of this push. */

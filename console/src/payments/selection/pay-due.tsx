@@ -43,7 +43,9 @@ interface Outcome {
 
 /** Bills that were just sent or verified become due by themselves within moments. */
 function refreshOf({ state }: { state: { data?: DuePayment | undefined; dataUpdateCount: number } }) {
-  const isWorking = state.data?.leftOut.some(({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED');
+  const isWorking = state.data?.leftOut.some(
+    ({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED' || obstacle === 'WORK_UNDER_WAY',
+  );
   return isWorking ? state.dataUpdateCount * REFRESH_MS : false;
 }
 

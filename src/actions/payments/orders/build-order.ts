@@ -42,7 +42,6 @@ import type { Transaction } from '../../../store/transaction.ts';
 import { afterPayment, beforeOrder } from '../../ledger/after-change.ts';
 import { checkStations, type JudgedBill } from '../../ledger/check-stations.ts';
 import { postponeWhileReleasing } from '../locks/unfinished-releases.ts';
-import { findWorkUnderWay } from '../selection/find-work-under-way.ts';
 import { addLiveLocks, changeChosenBills } from '../selection/session-figures.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
@@ -143,7 +142,6 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
 
 /**
  * Decides for each bill whether it can be reserved, and with which amount.
- * `underWay`: unfinished work may still change the bill.
  * @throws BusyError, which postpones the task
  */
 async function checkBills(
@@ -151,7 +149,6 @@ async function checkBills(
   submit: Submit,
   bills: readonly ReservableBill[],
 ): Promise<CheckedBill[]> {
-  const underWay = await findWorkUnderWay(tx, submit.partnerOrgId, bills);
   const paid = await listPaidAmounts(
     tx,
     bills.map((bill) => ({ ...bill, partnerOrgId: submit.partnerOrgId })),
@@ -166,12 +163,13 @@ async function checkBills(
   );
   const { id: paymentOrderId, currentPublishVersion: publishedVersion } = submit.order;
   return bills.map((bill, at) => {
+    const obstacles = readObstacles(bill.obstacles);
     const decision = judgeReservation(
       {
         basis: basisOf(bill, paid[at]!, judged.get(bill.partnerBillId)),
         paymentEnabled: terms?.paymentFlow === 'ENABLED',
-        obstacles: readObstacles(bill.obstacles),
-        underWay: underWay.has(bill.partnerBillId) || awaitsRefresh(judged.get(bill.partnerBillId)),
+        obstacles,
+        underWay: obstacles.includes('WORK_UNDER_WAY') || awaitsRefresh(judged.get(bill.partnerBillId)),
         lock: lockOf(bill),
       },
       { paymentOrderId, publishedVersion },

@@ -56,7 +56,7 @@ export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Re
 }
 
 /** Why a bill cannot be selected, or was left out of an order. `LOCKED_BY_ORDER` is followed by the order's id. */
-export const REASONS_AGAINST = ['NO_SNAPSHOT', 'BILL_GONE', 'WORK_UNDER_WAY', ...OBSTACLE_CODES] as const;
+export const REASONS_AGAINST = ['NO_SNAPSHOT', 'BILL_GONE', ...OBSTACLE_CODES] as const;
 export type ReasonAgainst = (typeof REASONS_AGAINST)[number];
 
 /** The reason without the order id of `LOCKED_BY_ORDER`. */

@@ -14,7 +14,7 @@ import {
   itsStationNumbersIn,
   joinByPlatformStation,
 } from '../../lists/names.ts';
-import { columnsOf, LOCKS_CHECKED, lookUpObstacles } from '../../obstacles/look-ups.ts';
+import { columnsOf, LOCKS_CHECKED, lookUpObstacles, WITHOUT_WORK } from '../../obstacles/look-ups.ts';
 import {
   AS,
   alias,
@@ -69,7 +69,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'platformSta
   COALESCE(${keptNames.projectCompanyName}, ${ITS_COMPANY.name}, '') ${AS.text('projectCompanyName')},
   ${pick(bill, 'partnerOrgId', 'partnerBillId')}, ${pick(keptNames, 'payeeId', 'payingAccountId')}, (${lock.id} IS NOT NULL) ${AS.numeric('isLocked')},
   (${lock.id} IS NOT NULL AND NOT ${WAS_PAID_SINCE_LOCK} AND NOT ${HAS_FAILED} AND NOT ${FAILS_PRE_RENT_CHECK})
-  ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill), { ...LOCKS_CHECKED, outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
+  ${AS.numeric('isAsOrdered')}, ${lookUpObstacles(columnsOf(bill.partnerOrgId, bill), { ...LOCKS_CHECKED, ...WITHOUT_WORK, outsideMapping: isOutsideItsMapping(bill.billYearMonth) })} ${AS.text('obstacles')},
   (SELECT ${STATUS_OF_SNAPSHOT} FROM ${snapshot.by('uk_bill_snapshot')}
     WHERE ${snapshot.partnerOrgId} = ${bill.partnerOrgId} AND ${snapshot.platformStationId} = ${bill.platformStationId}
       AND ${snapshot.billYearMonth} = ${bill.billYearMonth} AND ${snapshot.partnerBillId} = ${bill.partnerBillId})

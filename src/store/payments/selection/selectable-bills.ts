@@ -51,7 +51,10 @@ export function obstaclesOfSnapshot(
 ): Statement {
   const bill = columnsOf(sql`${partnerOrgId}`, snapshot);
   const inOrder = isMonthInOrder(bill, 'THIS', ownLocks);
-  return obstaclesFrom({ status: STATUS_OF_SNAPSHOT, inOrder, lookedUp: lookUpObstacles(bill) }, extent);
+  return obstaclesFrom(
+    { status: STATUS_OF_SNAPSHOT, inOrder, lookUp: (known) => lookUpObstacles(bill, known) },
+    extent,
+  );
 }
 
 /** A bill is selectable if it has no obstacle. `IS TRUE` turns NULL into false. */

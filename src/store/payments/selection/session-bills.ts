@@ -52,6 +52,7 @@ const LIVE_LOCK = sql`${lock.by('idx_bill_lock_station')}
 
 /** A statement that is silent for a minute loses its connection. This many bills take about a second. */
 const BILLS_AT_ONCE = 20_000;
+const DESELECTED_AT_ONCE = 1_000;
 
 export async function clearSelection(db: Db, sessionId: string): Promise<void> {
   await db.change(sql`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ${sessionId}`);
@@ -125,14 +126,23 @@ export async function deselectFiltered(
   );
 }
 
-/** Removes bills from the selection that are no longer selectable: the join finds no selectable snapshot for them. */
+/**
+ * Removes bills from the selection that are no longer selectable: the join finds no selectable snapshot for them. They
+ * are read first, because a DELETE would lock the rows of its look-ups, and wait for the tasks that workers have locked.
+ */
 export async function deselectUnpayable(db: Db, session: SelectingSession): Promise<void> {
   const { sessionId, partnerOrgId } = session;
-  await db.change(sql`DELETE c FROM ${sessionBill}
+  const unpayable = await db.many(sql`SELECT ${pick(sessionBill, 'partnerBillId')} FROM ${sessionBill}
     LEFT JOIN ${snapshot.by('uk_bill_snapshot')} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
      AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
      AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(session)}
    WHERE ${sessionBill.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`);
+  for (const some of inSteps(unpayable, DESELECTED_AT_ONCE))
+    await deselectNamed(
+      db,
+      sessionId,
+      some.map(({ partnerBillId }) => partnerBillId),
+    );
 }
 
 export async function deselectNamed(
