@@ -96,6 +96,14 @@ groups:
           summary_zh: "{{ $labels.stage }} 阶段（或有待处理任务的合作方）已暂停 {{ $value | humanizeDuration }}"
           runbook: docs/operations/runbooks/pause-forgotten.md
 
+      - alert: RooftallyTasksStopped
+        expr: max by (stage) (last_over_time(rooftally_task_oldest_stopped_seconds[2m])) > 3600
+        labels: { severity: ticket }
+        annotations:
+          summary: "A task of the stage {{ $labels.stage }} has been stopped for {{ $value | humanizeDuration }}. Its work waits until a person resumes it"
+          summary_zh: "{{ $labels.stage }} 阶段有任务已停止 {{ $value | humanizeDuration }}，须人工恢复后才会继续"
+          runbook: docs/operations/runbooks/tasks-stopped.md
+
       - alert: RooftallyTasksFailed
         expr: >-
           max by (stage) (last_over_time(rooftally_tasks{status="FAILED"}[2m])) > 0

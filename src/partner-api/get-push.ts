@@ -1,13 +1,14 @@
 /**
  * Shows a partner what became of its push (COV-0 to COV-4, STA-18).
  *
- * The answer has the push's *coverage* (how many bills have reached each step), since when a pause of the partner or
- * of a stage delays it, and what else delays it (COV-7).
+ * The answer has the push's *coverage* (how many bills have reached each step), since when a pause or a stopped
+ * task delays it, and what else delays it (COV-7).
  */
 import { readPushCoverage } from '../actions/pushes/push-coverage.ts';
 import { awaitedStages } from '../domain/pushes/place.ts';
 import { findPushDelay } from '../store/pushes/push-delays.ts';
 import { listPushPauses, pausedSince } from '../store/pushes/push-pauses.ts';
+import { findStoppedSince } from '../store/pushes/push-stops.ts';
 import { getOwnPush } from './own-push.ts';
 import { coverageSchema } from './reply-schemas.ts';
 import { show } from './route.ts';
@@ -29,6 +30,7 @@ export const getPush = show('GET /pushes/{pushId}', {
     const pauses = await listPushPauses(store, partner.partnerOrgId, coverage.places);
     const ofPartner = { pushId: push.pushId, partnerOrgId: partner.partnerOrgId };
     const delayedBy = await findPushDelay(store, ofPartner, awaitedStages(coverage.places));
-    return { ...coverage, pausedSince: pausedSince(pauses), delayedBy };
+    const stoppedSince = coverage.state === 'IN_PROGRESS' ? await findStoppedSince(store, push.pushId) : null;
+    return { ...coverage, pausedSince: pausedSince(pauses, stoppedSince), delayedBy };
   },
 });

@@ -34,11 +34,7 @@ import { withNotes } from '../../src/store/lists/names.ts';
 import { listMissingStations } from '../../src/store/overview/missing-stations.ts';
 import { searchOrders, searchPushIds, searchStations } from '../../src/store/overview/search.ts';
 import { readBillsToCheck } from '../../src/store/overview/today.ts';
-import {
-  countFailedSubmits,
-  countFailedTasks,
-  countIncompleteMappings,
-} from '../../src/store/overview/waiting.ts';
+import { countFailedSubmits, countIncompleteMappings } from '../../src/store/overview/waiting.ts';
 import {
   countLivePartnerKeys,
   getPartnerKey,
@@ -57,6 +53,7 @@ import { findMonthOfDifference, getNote } from '../../src/store/stations/notes.t
 import { findPlatformStations } from '../../src/store/stations/platform-stations.ts';
 import { listNamesOfRows } from '../../src/store/stations/station-names.ts';
 import { listRowsWaitingForMapping } from '../../src/store/stations/waiting-bills.ts';
+import { countUnfinishedWork } from '../../src/store/tasks/unfinished-work.ts';
 import {
   EARLIER,
   expectCases,
@@ -647,7 +644,7 @@ describe('control: filters', () => {
           ...(await readBillsToCheck(db, '2026-10')),
           incompleteMappings: (await countIncompleteMappings(db)).count,
           failedSubmits: (await countFailedSubmits(db)).count,
-          failedTasks: (await countFailedTasks(db)).count,
+          failedTasks: (await countUnfinishedWork(db, { kinds: ['failed'] }))[0]?.count ?? 0,
         }),
         [
           [{ difference: { ...mismatched, share_month: '2026-09' } }, none],
@@ -659,7 +656,8 @@ describe('control: filters', () => {
           ],
           [{ mapping: { platform_station_id: null } }, { ...none, incompleteMappings: 1 }],
           [{ session: { status: 'SUBMIT_FAILED' } }, { ...none, failedSubmits: 1 }],
-          [{ task: { status: TaskStatus.FAILED } }, { ...none, failedTasks: 1 }],
+          [{ task: { status: TaskStatus.FAILED, retry_count: 99 } }, { ...none, failedTasks: 1 }],
+          [{ task: { status: TaskStatus.FAILED } }, none],
         ],
       );
     });

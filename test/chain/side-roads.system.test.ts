@@ -369,6 +369,6 @@ describe('exceptions in the chain', () => {
     expect(done.state, 'NO_SNAPSHOT is not an exception').to.equal('COMPLETE');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ NO_SNAPSHOT: 6 });
     const coverage = await coverageOf(system.url, roofs.partner.key, reply.body.pushId);
-    expect(coverage.funnel.at(-1)).to.deep.include({ stage: 'snapshotCurrent', rows: 0 });
+    expect(coverage.funnel.at(-1)).to.deep.include({ stage: 'snapshotCurrent', rows: 6, dropped: [] });
   });
 });

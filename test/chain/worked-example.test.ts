@@ -382,7 +382,7 @@ for (const combineStages of [false, true])
         billId: bills[3],
         diffId: differences[3],
         place: 'NO_SNAPSHOT',
-        leftAt: 'snapshotCurrent',
+        leftAt: null,
       });
       expect((await tracesOf(first)).map((row) => row.replacedByPushId)).to.deep.equal([
         null,

@@ -206,7 +206,8 @@ describe('requests of the command line', () => {
     const { lines } = await run(statusCommand(), '', {
       ...upgraded,
       items: [],
-      stages: [{ stage: 'import', due: 1, later: 2, running: 3, failed: 4 }],
+      stages: [{ stage: 'import', due: 1, later: 2, running: 3, failed: 4, stopped: 5, retrying: 2 }],
+      paymentsOnHold: true,
       pauses: [
         { ...pause, stage: 'import', partnerOrgId: null, partnerName: null },
         { ...pause, stage: null, partnerOrgId: '7', partnerName: 'Sun', reason: 'why' },
@@ -214,8 +215,10 @@ describe('requests of the command line', () => {
       workers: [{ name: 'a:1', release: '0.7.0', running: 3, stages: ['import', 'bulk-action'] }],
     });
     expect(lines.slice(1).filter(Boolean)).to.deep.equal([
-      'stage waiting delayed running failed',
-      'import 1 2 3 4',
+      'stage waiting delayed running failed stopped',
+      'import 1 2 3 4 5',
+      'Failed tasks at import that will be retried: 2',
+      'All payments are on hold.',
       'paused since (Shanghai) by reason',
       'import 2026-02-01 00:00:00 gao -',
       'SEVEN Sun 2026-02-01 00:00:00 gao why',

@@ -7,7 +7,13 @@ const released = (releasedCount: number, batchCount: number) =>
   taskError('released', { reason: 'ORDER_VOID', versionId: '1', releasedCount, batchCount });
 
 function taskWith({ text }: TaskError, partnerOrgId = '7'): TaskItem {
-  const task = { taskCode: 'T', stage: 'lock-release', status: 'SUCCESS', retryCount: 0 };
+  const task = {
+    taskCode: 'T',
+    stage: 'lock-release',
+    status: 'SUCCESS',
+    activation: 'ACTIVE',
+    retryCount: 0,
+  };
   return { ...task, partnerOrgId, errorCode: null, errorMessage: text.en };
 }
 const spaced = (lines: readonly string[]) => lines.map((line) => line.replace(/ +/g, ' '));
@@ -21,6 +27,13 @@ describe('the list of tasks', () => {
       'T lock-release QINGGENG SUCCESS 0 ORDER_VOID of version 1: 1 lock released in 1 batch, none left',
       'T lock-release - SUCCESS 0 ORDER_VOID of version 1: 21 locks released in 11 batches, none left',
     ]);
+  });
+
+  it('MON-11 a stopped task is shown as stopped, unless it was cancelled afterwards', () => {
+    const stopped = { ...taskWith(released(1, 1)), activation: 'STOPPED' };
+    const tasks = ['PENDING', 'FAILED', 'CANCELLED'].map((status) => ({ ...stopped, status }));
+    const shown = spaced(tasksText(tasks, CODES)).map((line) => line.split(' ')[3]);
+    expect(shown).to.deep.equal(['status', 'STOPPED', 'STOPPED', 'CANCELLED']);
   });
 
   it('it shows one lock in the singular, also in errors', () => {

@@ -216,7 +216,7 @@ describe('console: operations', function () {
       });
 
       it('CON-62 the page does not say that all is well if the findings cannot be loaded', async () => {
-        const json = workload.parse({ stages: [], partners: [], pauses: [] });
+        const json = workload.parse({ stages: [], partners: [], pauses: [], paymentsOnHold: false });
         await page.route('**/v1/workload', (route) => route.fulfill({ json }));
         // The console does not retry after this status.
         await page.route(/\/v1\/.*findings\?/, (route) =>
@@ -266,8 +266,28 @@ describe('console: operations', function () {
   }
 
   it('CON-62 CON-9 the page shows each figure in its column, marks pauses, and links to what needs attention', async () => {
-    const idle = { running: 0, heldSlots: 0, slots: 4, due: 0, later: 0, failed: 0, inOutage: 0 };
-    const busy = { running: 1, heldSlots: 2, slots: 3, due: 4, later: 6, failed: 7, inOutage: 8 };
+    const idle = {
+      running: 0,
+      heldSlots: 0,
+      slots: 4,
+      due: 0,
+      later: 0,
+      failed: 0,
+      inOutage: 0,
+      retrying: 0,
+      stopped: 0,
+    };
+    const busy = {
+      running: 1,
+      heldSlots: 2,
+      slots: 3,
+      due: 4,
+      later: 6,
+      failed: 7,
+      inOutage: 8,
+      retrying: 5,
+      stopped: 11,
+    };
     const pause = {
       stage: null,
       partnerOrgId: null,
@@ -291,6 +311,7 @@ describe('console: operations', function () {
         { ...pause, kind: 'STAGE', stage: 'account-shard' },
         { ...pause, kind: 'PARTNER', partnerOrgId: '7', partnerName: 'Green' },
       ],
+      paymentsOnHold: true,
     });
     const { page, context, open } = await world.visit({ locale: 'en-GB' });
     await page.route('**/v1/workload', (route) => route.fulfill({ json }));
@@ -301,12 +322,12 @@ describe('console: operations', function () {
     };
     const summary = page.getByRole('alert').filter({ hasText: 'Needs attention' });
     await summary.waitFor();
-    // The columns after the name: state, running, held slots, due, waiting time, later, failed, and the button.
+    // The columns after the name: state, running, held slots, due, waiting time, later, failed, stopped, the button.
     expect((await cellsOf('Stages')).map((cells) => cells.slice(1))).to.deep.equal([
-      ['Working', '1', '2 of 3', '4', '5 min', '6', '7', 'Pause'],
-      ['Idle', '–', '0 of 4', '–', '4 min', '–', '2', 'Pause'],
-      ['Paused', '1', '0 of 4', '–', '10 min', '–', '–', 'Resume'],
-      ['Waiting', '–', '0 of 4', '5', '12 s', '–', '–', 'Pause'],
+      ['Working', '1', '2 of 3', '4', '5 min', '6', '7', '11', 'Pause'],
+      ['Idle', '–', '0 of 4', '–', '4 min', '–', '2', '–', 'Pause'],
+      ['Paused', '1', '0 of 4', '–', '10 min', '–', '–', '–', 'Resume'],
+      ['Waiting', '–', '0 of 4', '5', '12 s', '–', '–', '–', 'Pause'],
     ]);
     expect(await cellsOf('Work by partner')).to.deep.equal([
       ['GreenPaused', '1', '10,000+', '30 s', 'Resume'],
@@ -317,6 +338,10 @@ describe('console: operations', function () {
       [/^8 tasks are waiting/, '/tasks'],
       [/^A task has waited/, '/tasks?stage=bill-station'],
       [/^9 failed tasks/, '/tasks?status=FAILED'],
+      [/^5 tasks failed and will be retried/, '/tasks?status=FAILED'],
+      [/^11 stopped tasks/, '/tasks?stopped=true'],
+      [/^11$/, '/tasks?stopped=true&stage=bill-station'],
+      [/^All payments are on hold$/, '/payment-hold'],
       [/^7$/, '/tasks?status=FAILED&stage=bill-station'],
     ] as const)
       expect(await page.getByRole('link', { name }).getAttribute('href')).to.equal(`/console${path}`);

@@ -37,6 +37,7 @@ const OUTAGE_TASKS = stageSeries('outage_waiting_tasks');
 const UNMATCHED = leaderSeries('unmatched_results');
 const PAUSED = stageSeries('stage_paused_seconds');
 const PAUSED_PARTNER = stageSeries('paused_partner_oldest_waiting_seconds');
+const STOPPED_S = stageSeries('task_oldest_stopped_seconds');
 const FINDINGS = leaderSeries('inspection_findings', ',rule="MONTH_PAID_TWICE"');
 const OVERPAID = leaderSeries('inspection_findings', ',rule="OVERPAID"');
 const CALLBACK_WAIT = leaderSeries('callback_waiting_seconds', ',callback="7"');
@@ -72,6 +73,7 @@ const HEALTHY: Series = {
   [OUTAGE_TASKS]: always(0),
   [PAUSED]: always(0),
   [PAUSED_PARTNER]: always(0),
+  [STOPPED_S]: always(0),
   [FINDINGS]: always(0),
   [STUCK]: always(0),
   [BROKEN]: always(0),
@@ -107,6 +109,7 @@ interface AlertCases {
  * - SchedulerMissing (2): no process has exported `rooftally_tasks` for two minutes.
  * - StageStandsStill (2): a task has been due for more than 600 s, and none has succeeded for ten minutes.
  * - PauseForgotten (0): more than an hour for a stage, or a day for the work of a partner.
+ * - TasksStopped (0): a task has been stopped for more than an hour.
  * - TasksFailed (15): a failed or stuck task. TotalsDoNotMatch (1): any finding except TASK_STUCK and OVERPAID.
  * - RepeatedRescues (0): in the last half hour, rescues were seen more than five minutes apart.
  * - ResultsUnmatched (15): any open unmatched result.
@@ -309,6 +312,24 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         series: { [PAUSED]: always(3_600), [PAUSED_PARTNER]: always(86_400) },
         atMinute: 31,
       },
+    ],
+  },
+  RooftallyTasksStopped: {
+    fires: [
+      {
+        what: 'a task has been stopped for more than an hour',
+        series: { [STOPPED_S]: growing(30) },
+        atMinute: 61,
+      },
+      {
+        what: 'another scheduler was elected meanwhile',
+        series: { [STOPPED_S]: '', ...withLeaderChange(STOPPED_S, always(4_000)) },
+        atMinute: 11,
+      },
+    ],
+    silent: [
+      { what: 'a task has been stopped for an hour', series: { [STOPPED_S]: growing(30) }, atMinute: 60 },
+      { what: 'the task was resumed', series: { [STOPPED_S]: `4000x10 ${always(0)}` }, atMinute: 6 },
     ],
   },
   RooftallyTasksFailed: {

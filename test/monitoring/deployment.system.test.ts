@@ -318,7 +318,7 @@ describe('deployment of the monitoring', () => {
         isRedisUp: isUp,
         readPool: async () => ({ used: 0, free: 0, max: 0, waiting: 0 }),
       });
-      const times = { oldestS: 0, pausedOldestS: 0, pausedS: 0, outageS: 0 };
+      const times = { oldestS: 0, pausedOldestS: 0, pausedS: 0, outageS: 0, stoppedS: 0 };
       figures.update({
         stages: [
           {
@@ -327,6 +327,8 @@ describe('deployment of the monitoring', () => {
             waiting: 0,
             running: 0,
             failed: 0,
+            retrying: 0,
+            stopped: 0,
             slotsWithWork: 0,
             outageTasks: 0,
             ...times,

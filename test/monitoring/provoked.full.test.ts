@@ -363,6 +363,24 @@ if (FULL_RUN)
         },
       },
       {
+        alert: 'RooftallyTasksStopped',
+        dueAfterS: 60,
+        runbook: 'tasks-stopped.md',
+        what: 'a task is stopped and forgotten',
+        expectedOutput: () => /"taskCode":"forgotten"/,
+        provoke: async () => {
+          const { partnerOrgId } = otherRoofs.partner;
+          await makeTask(store, 'forgotten', {
+            stage: 'income-diff',
+            partner_org_id: partnerOrgId,
+            due_in_s: 600,
+          });
+          await ask('/tasks/forgotten/stop', 'POST');
+          return () =>
+            repair('tasks-stopped.md').finally(() => removeTasks(store, { taskCode: 'forgotten' }));
+        },
+      },
+      {
         alert: 'RooftallyTasksFailed',
         dueAfterS: 30,
         runbook: 'tasks-failed.md',

@@ -63,6 +63,26 @@ describe('the delay of a push', () => {
       expect((await coverageOf(system.url, partner.key, next.pushId)).delayedBy).to.equal(null);
     });
 
+  it('COV-7 MON-11 while a task is stopped, its push says so, and only its bills wait for an operator', async () => {
+    const { partner, pushOf } = await makeRoofs(system.store, { stations: 2, months: MONTHS });
+    const { pushId } = (await push(system.url, partner.key, pushOf())).body;
+    const next = (await push(system.url, partner.key, pushOf())).body;
+    const get = <Path extends string>(path: Path) => askControlOrThrow(system.url, 'GET', path);
+    const readRows = async () => (await get(`/pushes/${pushId}/bills`)).items;
+    const task = `/tasks/${encodeURIComponent((await readRows())[0]!.taskCode!)}`;
+    await askControlOrThrow(system.url, 'POST', `${task}/stop`);
+    expect((await readRows()).map(({ remedy }) => remedy)).to.deep.equal([
+      { code: 'RESUME_TASK', actor: 'OPERATOR' },
+      { code: 'WAIT', actor: 'NOBODY' },
+    ]);
+    const { stoppedSince } = await get(`/pushes/${pushId}`);
+    expect(stoppedSince).to.be.a('string');
+    expect((await coverageOf(system.url, partner.key, pushId)).pausedSince).to.equal(stoppedSince);
+    expect((await coverageOf(system.url, partner.key, next.pushId)).pausedSince).to.equal(null);
+    await askControlOrThrow(system.url, 'POST', `${task}/resume`);
+    expect(await get(`/pushes/${pushId}`)).to.include({ stoppedSince: null, pausedSince: null });
+  });
+
   it('COV-7 the delay of a large push is found without reading all its tasks', async () => {
     const large = { pushId: '900000', partnerOrgId: '7' };
     const codes = (prefix: string) => Array.from({ length: 5_000 }, (_, index) => `${prefix}${index}`);

@@ -199,7 +199,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       ['inDifference', ['SUPERSEDED', 'DIFF_FAILED'], ['DIFF_PENDING']],
       ['paymentEnabled', ['PAYMENT_DISABLED'], []],
       ['refreshed', ['ACCOUNT_FAILED', 'SKIPPED'], ['ACCOUNT_PENDING']],
-      ['snapshotCurrent', ['SNAPSHOT_FAILED', 'NO_SNAPSHOT'], ['SNAPSHOT_PENDING']],
+      ['snapshotCurrent', ['SNAPSHOT_FAILED'], ['SNAPSHOT_PENDING']],
     ];
     const names = Object.keys(Place) as PlaceName[];
     /** Powers of two, in fen (0.01 yuan), so that each sum shows which rows it contains. */

@@ -20,7 +20,7 @@ import {
   startControlPlane,
 } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
-import { Slots, type Tasks } from '../support/database/tables.ts';
+import { Handovers, Slots, type Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   makeEngine,
@@ -30,7 +30,7 @@ import {
   openToyStore,
   readTask,
 } from '../support/engine/engine.ts';
-import { type Columns, makePartner } from '../support/rows/factory.ts';
+import { type Columns, insertRows, makePartner } from '../support/rows/factory.ts';
 
 describe('control: Bull Board', () => {
   let testStore: TestStore;
@@ -134,18 +134,41 @@ describe('control: Bull Board', () => {
            WHERE ${Slots.slotNo} = 1`,
     );
     const { counts } = await readQueue('latest');
-    expect(counts).to.deep.equal({ active: 1, waiting: 1, delayed: 2, failed: 1, completed: 1 });
+    expect(counts).to.deep.equal({ active: 1, waiting: 1, delayed: 2, failed: 1, completed: 1, paused: 1 });
     const shown = {
       active: ['running'],
       waiting: ['due'],
       delayed: ['later', 'tried again'],
       failed: ['failed'],
       completed: ['done'],
+      paused: ['stopped'],
     };
     for (const [status, codes] of Object.entries(shown))
       expect(codesOf((await readQueue(status)).jobs), status).to.have.members(codes);
     const other = await readQueue('latest', 1, 'income-diff');
-    expect(Object.values(other.counts)).to.deep.equal([0, 0, 0, 0, 0]);
+    expect(Object.values(other.counts)).to.deep.equal([0, 0, 0, 0, 0, 0]);
+  });
+
+  it('MON-11 hand-overs follow the waiting tasks of the comparison, on every page', async () => {
+    const { store } = testStore;
+    await makeTasks(store, ['a', 'b', 'c'], { stage: 'income-diff' });
+    const stationNos = Array.from({ length: 9 }, (_, at) => `S${at}`);
+    const rows = { partner_org_id: 7, push_id: 12, first_row_no: 1, last_row_no: 1, bill_count: 1 };
+    await insertRows(
+      store,
+      Handovers,
+      stationNos.map((no, at) => ({ ...rows, station_task_id: at + 1, partner_station_no: no })),
+    );
+    const pages = [
+      await readQueue('waiting', 1, 'income-diff'),
+      await readQueue('waiting', 2, 'income-diff'),
+    ];
+    await store.change(sql`DELETE FROM ${Handovers}`);
+    expect(pages[0].counts.waiting).to.equal(12);
+    expect(pages[0].jobs).to.have.length(10);
+    expect(pages[1].jobs[0].name).to.equal('Hand-over · Green roofs · push 12');
+    const shown = pages.flatMap(({ jobs }) => jobs).map(({ data }) => data.taskCode ?? data.partnerStationNo);
+    expect(shown).to.deep.equal(['a', 'b', 'c', ...stationNos]);
   });
 
   it('CON-61 USR-8 the reason of a failed task is shown, and the task can be retried', async () => {
@@ -169,7 +192,7 @@ describe('control: Bull Board', () => {
     await makeTasks(testStore.store, ['a', 'b', 'c'], FAILED);
     await makeTask(testStore.store, 'stopped', { ...FAILED, activation: Activation.STOPPED });
     const answer = await change('/queues/bill-station/retry/failed');
-    expect(answer.body).to.deep.equal({ retried: 3, skipped: 1 });
+    expect(answer.body).to.deep.equal({ retried: 3, skipped: 0 });
     expect(codesOf((await readQueue('waiting')).jobs)).to.have.members(['a', 'b', 'c']);
     expect(await listAudit(testStore.store)).to.have.length(1);
     expect((await listAudit(testStore.store))[0]).to.include({ actor: 'admin-token', reason: 'Bull Board' });
@@ -183,7 +206,10 @@ describe('control: Bull Board', () => {
 
   it('CON-61 if a task cannot run because it was stopped, the message gives this reason', async () => {
     const id = await makeTask(testStore.store, 'stopped', { ...FAILED, activation: Activation.STOPPED });
-    const answer = await change(`/queues/bill-station/${id}/retry`);
+    expect((await change(`/queues/bill-station/${id}/retry`)).status, 'it is not among the failed').to.equal(
+      400,
+    );
+    const answer = await change(`/queues/bill-station/${id}/promote`);
     expect(answer.status).to.equal(500);
     expect(answer.text).to.contain('The task is stopped; resume it first');
   });
@@ -274,7 +300,7 @@ describe('control: Bull Board', () => {
     const shown = await readQueue('failed');
     expect(shown.jobs[0].externalUrl.href).to.equal('/console/tasks?code=a%26b');
     expect(shown).to.deep.include({
-      statuses: ['latest', 'active', 'waiting', 'delayed', 'failed', 'completed'],
+      statuses: ['latest', 'active', 'waiting', 'delayed', 'failed', 'completed', 'paused'],
       readOnlyMode: false,
       allowRetries: true,
       allowCompletedRetries: false,

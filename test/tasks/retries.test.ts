@@ -360,7 +360,7 @@ describe('actors: automatic retries', () => {
       const newer = await push(world);
       await runAllStages(world);
       expect(await lossesOf(older.pushId)).to.deep.equal([loss]);
-      expect(await lossesOf(newer.pushId)).to.deep.equal(['snapshotCurrent NO_SNAPSHOT']);
+      expect(await lossesOf(newer.pushId)).to.deep.equal([]);
       const replacedBy = await store.one(
         sql`SELECT ${Places.supersededByPushId} pushId FROM ${Places} WHERE ${Places.pushId} = ${older.pushId}`,
       );

@@ -9,15 +9,18 @@
 import { expect } from 'chai';
 import { showWorkload } from '../../src/api/tasks/workload.ts';
 import { Activation, TaskStatus } from '../../src/domain/tasks/task-status.ts';
+import { sumOfStage } from '../../src/domain/tasks/unfinished-work.ts';
 import { takeSlot } from '../../src/engine/take-slot.ts';
 import { sql } from '../../src/store/statement.ts';
-import { countTaskStates, listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
+import { listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
+import { countUnfinishedWork } from '../../src/store/tasks/unfinished-work.ts';
 import { countDueTasks, listLaneLoads } from '../../src/store/tasks/workload.ts';
 import { callRoute, routeOn } from '../support/api/call-route.ts';
 import { type ControlPlane, startControlPlane } from '../support/api/control-plane.ts';
 import type { TestStore } from '../support/database/database.ts';
 import { expectCases, OTHER, type RowCase } from '../support/database/row-cases.ts';
-import { Slots, Tasks } from '../support/database/tables.ts';
+import { countRowsRead } from '../support/database/rows-read.ts';
+import { Handovers, Slots, Tasks } from '../support/database/tables.ts';
 import {
   clearTasks,
   makeEngine,
@@ -48,6 +51,8 @@ describe('control: current work', () => {
     await plane.close();
     await testStore.drop();
   });
+
+  const countStage = async () => sumOfStage(await countUnfinishedWork(testStore.store), 'bill-station');
 
   it('CON-62 CON-4 running, waiting and failed work is shown for each stage, and the partners that have waited longest come first', async () => {
     await makeTasks(testStore.store, ['a', 'b'], { due_in_s: -60 });
@@ -180,7 +185,9 @@ describe('control: current work', () => {
         { holder: 'w', taken_at: new Date(), task_ids: JSON.stringify(ids.running) },
       );
     }
-    expect(await countTaskStates(store, 'bill-station')).to.deep.equal({
+    expect(await countStage()).to.include({
+      retrying: 6,
+      stopped: 3,
       running: 3,
       due: 3,
       later: 3,
@@ -191,13 +198,78 @@ describe('control: current work', () => {
         state,
         partnerName: 'Green roofs',
       });
-    for (const state of ['running', 'due', 'later', 'failed', 'succeeded'] as const) {
+    for (const state of ['running', 'due', 'later', 'failed', 'stopped', 'succeeded'] as const) {
       const page = (skip: number, limit: number) =>
         listTaskIdsInState(store, 'bill-station', state, { skip, limit });
-      // Tasks that have ended are listed newest first.
-      const expected = state === 'failed' || state === 'succeeded' ? ids[state]!.toReversed() : ids[state]!;
+      // Tasks that have ended or were stopped are listed newest first.
+      const expected = ['failed', 'stopped', 'succeeded'].includes(state)
+        ? ids[state]!.toReversed()
+        : ids[state]!;
       expect(await page(0, 9), state).to.deep.equal(expected);
       expect(await page(1, 1), state).to.deep.equal([expected[1]]);
+    }
+  });
+
+  it('MON-11 stopped tasks are counted and found whether or not they have failed, but not after their cancellation', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    const stopped = { activation: Activation.STOPPED };
+    await makeTask(store, 'waits');
+    await makeTask(store, 'stopped', stopped);
+    await makeTask(store, 'failed and stopped', { ...stopped, status: TaskStatus.FAILED, retry_count: 1 });
+    await makeTask(store, 'cancelled', { ...stopped, status: TaskStatus.CANCELLED });
+    const { stages } = (await plane.ask('GET', '/workload')).body;
+    expect(stages[0]).to.include({ due: 1, stopped: 2, failed: 0, retrying: 0 });
+    const codesIf = async (flag: boolean) =>
+      (await plane.ask('GET', `/tasks?stopped=${flag}`)).body.items.map(({ taskCode }) => taskCode);
+    expect(await codesIf(true)).to.deep.equal(['failed and stopped', 'stopped']);
+    expect(await codesIf(false)).to.deep.equal(['cancelled', 'waits']);
+  });
+
+  it('MON-11 INB-1 the inbox has a line for the stopped tasks once a stop has lasted an hour', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    const lines = async () =>
+      (await plane.ask('GET', '/inbox')).body.lines.filter(({ code }) => code.startsWith('TASKS_'));
+    await makeTask(store, 'new', { activation: Activation.STOPPED });
+    await makeTask(store, 'retrying', { status: TaskStatus.FAILED, retry_count: 1 });
+    expect(await lines()).to.deep.equal([]);
+    await makeTask(store, 'old', { activation: Activation.STOPPED, update_time: '2026-01-01' });
+    const [line] = await lines();
+    expect(line).to.include({ code: 'TASKS_STOPPED', count: 2, page: '/tasks?stopped=true' });
+  });
+
+  it('MON-11 open hand-overs are due work of the comparison and of their partner', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    await makeSlots(store, 1, '7', 'income-diff');
+    await makeTask(store, 'request', { stage: 'income-diff' });
+    const rows = { first_row_no: 1, last_row_no: 1, bill_count: 1, create_time: '2026-01-01' };
+    await insertRows(
+      store,
+      Handovers,
+      [0, 0, 0, 9].map((message_task_id, at) => ({
+        ...{ ...rows, message_task_id, partner_org_id: 7, push_id: 1 + (at % 2) },
+        ...{ station_task_id: at + 1, partner_station_no: `S${at}` },
+      })),
+    );
+    const { stages, partners } = (await plane.ask('GET', '/workload')).body;
+    await store.change(sql`DELETE FROM ${Handovers}`);
+    expect(stages[1]).to.include({ due: 4, slots: 1 });
+    expect(stages[1]!.waitingS).to.be.above(86_400);
+    expect(partners.map(({ partnerOrgId, due }) => [partnerOrgId, due])).to.deep.equal([['7', 4]]);
+  });
+
+  it('MON-11 the count reads no finished task', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    const codes = Array.from({ length: 2_000 }, (_, at) => `t${at}`);
+    await makeTasks(store, codes, { status: TaskStatus.SUCCESS });
+    await makeTask(store, 'stopped', { activation: Activation.STOPPED });
+    for (const isLimited of [false, true]) {
+      const before = await countRowsRead(store);
+      await countUnfinishedWork(store, { isLimited });
+      expect((await countRowsRead(store)) - before).to.be.below(1_500);
     }
   });
 
@@ -254,7 +326,7 @@ describe('control: current work', () => {
     expect(await listTaskIdsInState(store, 'bill-station', 'running', page), 'in free slots').to.deep.equal(
       [],
     );
-    expect(await countTaskStates(store, 'bill-station')).to.include({ running: 0 });
+    expect(await countStage()).to.include({ running: 0 });
   });
 
   // A lane is the work of one partner at one stage. Each case changes a free slot and a due task, and expects the

@@ -101,6 +101,16 @@ describe('metrics: queries', () => {
       expect((await stageOf('lock-release')).oldestS, 'not due yet').to.equal(0);
     });
 
+    it('MON-11 a stopped task counts as stopped, with the age of its stop, and a failed one that waits as retrying', async () => {
+      const stage = 'account-full';
+      await makeTask(store, 'stopped', { stage, activation: 0, update_time: '2026-01-01' });
+      await makeTask(store, 'retrying', { stage, status: TaskStatus.FAILED, retry_count: 1 });
+      const figures = await stageOf(stage);
+      expect(figures).to.include({ waiting: 1, retrying: 1, failed: 0, stopped: 1 });
+      expect(figures.stoppedS).to.be.above(HOUR_S);
+      await removeTasks(store, { stage });
+    });
+
     it('MON-9 busy slots count, and free slots as far as due tasks fill them; paused work does not', async () => {
       const slotsAt = async (stage: string) => (await stageOf(stage)).slotsWithWork;
       await makeSlots(store, 4, paused);
@@ -169,7 +179,7 @@ describe('metrics: queries', () => {
       });
       await makeSlots(store, 4, busy, 'income-diff');
       expect((await stageOf('income-diff')).oldestS).to.be.above(HOUR_S);
-      expect((await stageOf('income-diff')).slotsWithWork).to.equal(1);
+      expect(await stageOf('income-diff')).to.include({ waiting: 1, slotsWithWork: 1 });
       await store.change(sql`UPDATE ${Handovers} SET ${Handovers.messageTaskId} = 5`);
       expect((await stageOf('income-diff')).oldestS).to.equal(0);
     });

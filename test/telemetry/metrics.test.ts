@@ -65,6 +65,9 @@ describe('metrics: figures of the whole installation', () => {
     waiting: 3,
     running: 2,
     failed: 1,
+    retrying: 6,
+    stopped: 7,
+    stoppedS: 8,
     slotsWithWork: 5,
     oldestS: 10,
     pausedOldestS: 0,
@@ -88,6 +91,8 @@ describe('metrics: figures of the whole installation', () => {
       'rooftally_tasks{stage="bill-station",type="T",status="WAITING"} 3',
       'rooftally_tasks{stage="bill-station",type="T",status="RUNNING"} 2',
       'rooftally_tasks{stage="bill-station",type="T",status="FAILED"} 1',
+      'rooftally_tasks{stage="bill-station",type="T",status="STOPPED"} 7',
+      'rooftally_task_oldest_stopped_seconds{stage="bill-station"} 8',
       'rooftally_task_oldest_waiting_seconds{stage="bill-station"} 10',
     ]);
     expect(await linesOf(metrics, 'outage')).to.deep.equal([
@@ -112,7 +117,7 @@ describe('metrics: figures of the whole installation', () => {
     lead = 'own';
     expect(await linesOf(metrics, 'tasks')).to.deep.equal([]);
     metrics.figures.update({ stages: [stage] });
-    expect(await linesOf(metrics, 'tasks')).to.have.length(3);
+    expect(await linesOf(metrics, 'tasks')).to.have.length(4);
   });
 
   it('MON-1 no figure is exported twice', () => {

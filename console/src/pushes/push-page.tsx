@@ -77,6 +77,7 @@ export function PushPage() {
         {(push) => (
           <>
             <Pauses pauses={push.pauses} about={pauses.pushWaits} />
+            <StopNotice push={push} />
             <Summary push={push} />
             <IgnoredFields push={push} />
             <Card title={words.funnel}>
@@ -91,6 +92,24 @@ export function PushPage() {
         )}
       </Loaded>
     </Page>
+  );
+}
+
+function StopNotice({ push: { stoppedSince, partnerOrgId } }: { push: Push }) {
+  const { push: words } = useTexts();
+  const formats = useFormats();
+  const isOperator = useHasRole('operator');
+  if (stoppedSince === null) return null;
+  const tasks = (
+    <LinkButton to={`/tasks?stopped=true&partnerOrgId=${partnerOrgId}`}>{words.toStopped}</LinkButton>
+  );
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title={words.stopped(formats.time(stoppedSince))}
+      action={isOperator ? tasks : null}
+    />
   );
 }
 

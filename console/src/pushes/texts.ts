@@ -47,6 +47,12 @@ export const push = (t: Say) => ({
     ),
   running: (bills: string) =>
     t(`In progress: ${counted(bills, 'bill')} left.`, `正在处理，还有 ${bills} 张账单。`),
+  stopped: (since: string) =>
+    t(
+      `Processing of some bills has been stopped since ${since}. They wait until an operator resumes it.`,
+      `部分账单自${since}起停止处理，须由运维恢复后才会继续。`,
+    ),
+  toStopped: t('Show the stopped tasks', '查看已停止的任务'),
   funnel: t('Bills and amounts at each processing step', '每一张账单、每一分钱到了哪里'),
   onTheWay: (bills: string) => t(`${bills} in progress`, `${bills} 张处理中`),
   steps: {

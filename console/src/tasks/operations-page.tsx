@@ -1,4 +1,4 @@
-/** The page for the engineer on call: is everything all right? If not, what is paused, waits too long or has failed? */
+/** The page for the engineer on call: is everything all right? If not, what is paused, stopped, late or failing? */
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Table, Typography } from 'antd';
 import { useState } from 'react';
@@ -19,6 +19,7 @@ const REFRESH_MS = 5_000;
 /** If due work has waited this long, the page reports it. */
 const LONG_WAIT_SECONDS = 300;
 const FAILED_TASKS = '/tasks?status=FAILED';
+const STOPPED_TASKS = '/tasks?stopped=true';
 
 export function OperationsPage() {
   const { operations: words } = useTexts();
@@ -83,23 +84,24 @@ function HealthSummary({ workload }: { workload: Workload }) {
   const findings = useQuery({ ...listFindingsOptions({ query: { limit: 200 } }), refetchInterval: 60_000 });
   const findingCount = findings.data?.items.length ?? 0;
   const shownFindings = `${formats.count(findingCount)}${findings.data?.nextCursor ? '+' : ''}`;
-  const countTasks = (state: 'failed' | 'inOutage') =>
+  const countTasks = (state: 'failed' | 'retrying' | 'stopped' | 'inOutage') =>
     workload.stages.reduce((total, stage) => total + stage[state], 0);
   const paused = new Set(workload.pauses.map(({ stage }) => stage));
   const slow = workload.stages.filter(
     ({ stage, waitingS }) => (waitingS ?? 0) >= LONG_WAIT_SECONDS && !paused.has(stage),
   );
+  const ifAny = (tasks: number, textOf: (count: string) => string, path: string) =>
+    tasks > 0 ? [{ text: textOf(formats.count(tasks)), path }] : [];
   const problems = [
-    ...(countTasks('inOutage') > 0
-      ? [{ text: words.outage(formats.count(countTasks('inOutage'))), path: '/tasks' }]
-      : []),
+    ...(workload.paymentsOnHold ? [{ text: words.onHold, path: '/payment-hold' }] : []),
+    ...ifAny(countTasks('inOutage'), words.outage, '/tasks'),
     ...slow.map(({ stage, waitingS }) => ({
       text: words.waitsLong(stageName(stage), words.duration(waitingS ?? 0)),
       path: `/tasks?stage=${stage}`,
     })),
-    ...(countTasks('failed') > 0
-      ? [{ text: words.failed(formats.count(countTasks('failed'))), path: FAILED_TASKS }]
-      : []),
+    ...ifAny(countTasks('failed'), words.failed, FAILED_TASKS),
+    ...ifAny(countTasks('retrying'), words.retrying, FAILED_TASKS),
+    ...ifAny(countTasks('stopped'), words.stopped, STOPPED_TASKS),
     ...(findingCount > 0 ? [{ text: words.findings(shownFindings), path: '/findings' }] : []),
   ];
   if (problems.length > 0)
@@ -171,6 +173,16 @@ function Stages({ workload }: { workload: Workload }) {
               failed === 0 ? '–' : <Link to={`${FAILED_TASKS}&stage=${stage}`}>{formats.count(failed)}</Link>,
           },
           {
+            title: words.stoppedTasks,
+            align: 'right',
+            render: (_, { stage, stopped }) =>
+              stopped === 0 ? (
+                '–'
+              ) : (
+                <Link to={`${STOPPED_TASKS}&stage=${stage}`}>{formats.count(stopped)}</Link>
+              ),
+          },
+          {
             render: (_, stage) => (
               <PauseButton target={{ stage: stage.stage }} paused={isPaused(stage)} size="small" />
             ),
@@ -186,6 +198,7 @@ function StageState({ workload, paused }: { workload: StageLoad; paused: boolean
   if (paused) return <StateTag tone="warn">{words.isPaused}</StateTag>;
   if (workload.running > 0) return <StateTag tone="good">{words.works}</StateTag>;
   if (workload.due > 0) return <StateTag tone="warn">{words.due}</StateTag>;
+  if (workload.stopped > 0) return <StateTag tone="warn">{words.stoppedTasks}</StateTag>;
   return <StateTag tone="neutral">{words.idle}</StateTag>;
 }
 

@@ -30,6 +30,8 @@ export function TaskActions({ task }: { task: ListedTask }) {
     const { data } = await runTasks({ body });
     const skipped = data?.items.find(({ outcome }) => outcome === 'SKIPPED');
     if (skipped !== undefined) throw new Error(words.skipped + explainTaskText(skipped.reason ?? ''));
+    const cancelled = data?.items.find(({ outcome }) => outcome === 'CANCELLED');
+    if (cancelled !== undefined) throw new Error(words.needless + explainTaskText(cancelled.reason ?? ''));
   };
   return (
     <Flex gap={6} wrap>

@@ -3,9 +3,11 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
+import { RETRIED_STAGES } from '../../../src/domain/bulk/retried-stages.ts';
 import { NO_PUSH } from '../../../src/domain/ids.ts';
 import { explainTaskText } from '../../../src/domain/tasks/explain-task-text.ts';
 import { STAGES } from '../../../src/domain/tasks/stage.ts';
+import { hasAttemptsLeft } from '../../../src/domain/tasks/task-status.ts';
 import { type ListedTask, listTasksInfiniteOptions, type StageName } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
@@ -30,6 +32,11 @@ const TONES: Readonly<Record<TaskStatus, Tone>> = {
 };
 const REFRESH_MS = 5_000;
 
+function isInBulkRetry(task: Omit<ListedTask, 'errorCode' | 'errorMessage'>): boolean {
+  const waitsForPerson = task.status === 'FAILED' && task.activation === 'ACTIVE' && !hasAttemptsLeft(task);
+  return waitsForPerson && RETRIED_STAGES.includes(task.stage as StageName);
+}
+
 export function TasksPage() {
   const {
     tasks: words,
@@ -43,16 +50,28 @@ export function TasksPage() {
   } = useTexts();
   const { operations, taskActions } = useTexts();
   const formats = useFormats();
-  const [filters, change] = useFilters(['partnerOrgId', 'status', 'stage', 'code', 'stationSelection']);
+  const [filters, change] = useFilters([
+    'partnerOrgId',
+    'status',
+    'stopped',
+    'stage',
+    'code',
+    'stationSelection',
+  ]);
   const retryFilters = {
     ...(filters.partnerOrgId === undefined ? {} : { partnerOrgId: filters.partnerOrgId }),
     ...(filters.stage === undefined ? {} : { stage: filters.stage as StageName }),
   };
   // A bulk retry does not support these filters, so it would retry more than the list shows.
-  const mayRetryAll = filters.stationSelection === undefined && filters.code === undefined;
+  const mayRetryAll =
+    filters.stationSelection === undefined &&
+    filters.code === undefined &&
+    filters.stopped === undefined &&
+    (retryFilters.stage === undefined || RETRIED_STAGES.includes(retryFilters.stage));
   const listFilters = {
     ...filters,
     status: filters.status as TaskStatus | undefined,
+    stopped: filters.stopped as 'true' | undefined,
     stage: filters.stage as StageName | undefined,
   };
   const query = useInfiniteQuery({
@@ -96,7 +115,7 @@ export function TasksPage() {
         },
         {
           title: words.reason,
-          render: (_, { errorCode, errorMessage, status }) =>
+          render: (_, { errorCode, errorMessage, ...task }) =>
             errorCode === null ? (
               '–'
             ) : (
@@ -105,7 +124,7 @@ export function TasksPage() {
                 {needsErrorText(errorCode) ? (
                   <div className="soft">{explainTaskText(errorMessage)}</div>
                 ) : null}
-                {status === 'FAILED' && mayRetryAll ? (
+                {mayRetryAll && isInBulkRetry(task) ? (
                   <div>
                     <RetryAllButton
                       choice={{ ...retryFilters, reason: errorCode }}
@@ -132,9 +151,11 @@ export function TasksPage() {
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
         <ChoiceField
           label={labels.state}
-          choices={taskStatuses}
-          value={filters.status}
-          onChange={(status) => change({ status })}
+          choices={{ ...taskStatuses, STOPPED: taskActions.stopped }}
+          value={filters.stopped === 'true' ? 'STOPPED' : filters.status}
+          onChange={(state) =>
+            change(state === 'STOPPED' ? { status: null, stopped: 'true' } : { status: state, stopped: null })
+          }
         />
         <StationsFilter />
         <ChoiceField

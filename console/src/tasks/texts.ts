@@ -1,4 +1,5 @@
 /** Texts for tasks, pauses and the page of the engineer on call. */
+import { counted } from '../texts/counted.ts';
 import type { Say } from '../texts/say.ts';
 
 export const tasks = (t: Say) => ({
@@ -18,8 +19,8 @@ export const operations = (t: Say) => ({
   title: t('Operations', '运行状况'),
   about: t('Running and waiting tasks. Updates every 5 seconds.', '正在处理和等待处理的任务。每 5 秒更新。'),
   allWell: t(
-    'All is well: no stage or partner is paused, and no task waits too long.',
-    '运行正常：没有暂停的处理阶段或合作方，没有任务等待过久。',
+    'All is well: nothing is paused, stopped or failing, and no task waits too long.',
+    '运行正常：没有暂停、停止或失败的处理，没有任务等待过久。',
   ),
   needsAttention: t('Needs attention', '需要处理'),
   paused: (count: number) => t(count === 1 ? '1 pause' : `${count} pauses`, `${count} 处已暂停`),
@@ -27,6 +28,14 @@ export const operations = (t: Say) => ({
     t(`A task has waited ${time} for “${stage}”`, `“${stage}”有任务已等待 ${time}`),
   failed: (count: string) =>
     t(`${count} failed tasks will not be retried automatically`, `${count} 个任务失败，不会自动重试`),
+  retrying: (count: string) =>
+    t(`${counted(count, 'task')} failed and will be retried`, `${count} 个任务失败，等待自动重试`),
+  stopped: (count: string) =>
+    t(
+      `${counted(count, 'stopped task')} will not run until resumed`,
+      `${count} 个任务已停止，恢复后才会继续`,
+    ),
+  onHold: t('All payments are on hold', '已全部止付'),
   outage: (count: string) =>
     t(
       `${count} tasks are waiting for the database or another server to recover`,
@@ -46,6 +55,7 @@ export const operations = (t: Say) => ({
   slotsUsed: (used: string, all: string) => t(`${used} of ${all}`, `${used} / ${all}`),
   later: t('Retry scheduled', '稍后重试'),
   failedTasks: t('Failed', '失败'),
+  stoppedTasks: t('Stopped', '已停止'),
   partners: t('Work by partner', '各合作方的任务'),
   partner: t('Partner', '合作方'),
   noPartner: t('No partner', '不属于合作方'),
@@ -107,6 +117,7 @@ export const taskActions = (t: Say) => ({
     '任务已重新开始。结果稍后显示在任务列表中。',
   ),
   skipped: t('The task did not run: ', '任务没有运行：'),
+  needless: t('The task was cancelled instead: ', '任务未重试，已撤销：'),
   stop: t('Stop', '停止'),
   stopTitle: t('Stop this task?', '停止这个任务？'),
   stopAbout: t(

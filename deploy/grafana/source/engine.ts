@@ -21,6 +21,7 @@ export const engine = dashboard({
       panels: [
         linesPanel({
           title: 'Waiting tasks',
+          description: 'Includes stations that wait for a comparison task.',
           queries: [['max by (stage) (rooftally_tasks{status="WAITING"})', '{{stage}}']],
         }),
         linesPanel({
@@ -40,6 +41,17 @@ export const engine = dashboard({
             'For the 20 partners that have waited longest. A push whose failed bills are retried counts from its acceptance.',
           unit: 's',
           queries: [['max by (partner) (rooftally_partner_oldest_push_seconds)', '{{partner}}']],
+        }),
+        linesPanel({
+          title: 'Stopped tasks',
+          description: 'They wait until a person resumes them.',
+          queries: [['max by (stage) (rooftally_tasks{status="STOPPED"})', '{{stage}}']],
+        }),
+        linesPanel({
+          title: 'Time since the oldest stop of a task',
+          unit: 's',
+          alertAbove: 3_600,
+          queries: [['max by (stage) (rooftally_task_oldest_stopped_seconds)', '{{stage}}']],
         }),
         linesPanel({
           title: 'Paused partners',
@@ -81,6 +93,10 @@ export const engine = dashboard({
         linesPanel({
           title: 'Task runs by result, per second',
           queries: [[perSecond('rooftally_task_ends_total', 'end'), '{{end}}']],
+        }),
+        linesPanel({
+          title: 'Failed tasks that will be retried',
+          queries: [['max by (stage) (rooftally_retrying_tasks)', '{{stage}}']],
         }),
         linesPanel({
           title: 'Permanently failed tasks',

@@ -6,10 +6,11 @@
  * A pushed row is one bill of a push. The items are yielded page by page.
  */
 
+import { RETRIED_STAGES } from '../../domain/bulk/retried-stages.ts';
 import { BEFORE_FIRST_ID } from '../../domain/ids.ts';
 import { Place } from '../../domain/pushes/place.ts';
 import { failedTaskCodeOf, type TracedRow } from '../../domain/pushes/row-trace.ts';
-import { STAGES, type StageName } from '../../domain/tasks/stage.ts';
+import type { StageName } from '../../domain/tasks/stage.ts';
 import type { NewItem } from '../../store/bulk/bulk-actions.ts';
 import type { Db } from '../../store/db.ts';
 import { listTracedRows } from '../../store/pushes/row-traces.ts';
@@ -31,9 +32,6 @@ const FAILED_PLACES = [
   Place.SKIPPED,
   Place.SNAPSHOT_FAILED,
 ];
-/** These have their own remedy: a failed payment submit is revised or submitted again, and a bulk action is resumed. */
-const NOT_RETRIED: readonly StageName[] = ['payment-submit', 'bulk-action'];
-const RETRIED_STAGES = STAGES.filter((stage) => !NOT_RETRIED.includes(stage));
 
 /** Which failed work the user wants to retry. Null accepts any value. */
 export interface FailedWorkFilter {

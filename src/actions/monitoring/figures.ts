@@ -6,11 +6,12 @@ import { routeOf } from '../../../queues/route.ts';
 import { amount } from '../../domain/money.ts';
 import { type Bills, partsOf, RECEIVED_PARTS, sumOfBills } from '../../domain/overview/today.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
+import { type CountedWork, sumOfStage } from '../../domain/tasks/unfinished-work.ts';
 import {
   backlogByStage,
   countSlotsWithWork,
-  type DueWork,
   largestBacklogs,
+  waitingWorkOf,
 } from '../../domain/tasks/waiting-work.ts';
 import { DAY_MS, watchChanges } from '../../engine/scheduler/watch-changes.ts';
 import { readActivityMark } from '../../store/activity-marks.ts';
@@ -32,17 +33,14 @@ import {
 } from '../../store/overview/today.ts';
 import { sumOpenResults } from '../../store/payments/results/bank-results.ts';
 import {
-  countFailedTasks,
   countLaneSlots,
-  countRunningTasks,
   listOldestOpenPushes,
   listOutageFigures,
   listPausedPartners,
   listPausedStages,
-  listWaitingHandovers,
-  listWaitingWork,
   readPartnerCodes,
 } from '../../store/tasks/task-figures.ts';
+import { countUnfinishedWork } from '../../store/tasks/unfinished-work.ts';
 import type { FigureParts, MonthPart, StageFigures } from '../../telemetry/metrics/cluster-gauges.ts';
 
 /** Limits the series of a metric with the label `partner`. */
@@ -52,41 +50,47 @@ export async function readWork(
   db: Db,
 ): Promise<Pick<FigureParts, 'stages' | 'pausedPartners' | 'largestBacklogs' | 'oldestPushes'>> {
   const pausedPartners = await listPausedPartners(db);
-  const work = [...(await listWaitingWork(db)), ...(await listWaitingHandovers(db))];
+  const work = await countUnfinishedWork(db);
   return {
     stages: await readStages(db, work, new Set(pausedPartners)),
     pausedPartners: pausedPartners.length,
-    largestBacklogs: await withPartnerCodes(db, largestBacklogs(work, PARTNERS_MAX)),
+    largestBacklogs: await withPartnerCodes(db, largestBacklogs(waitingWorkOf(work), PARTNERS_MAX)),
     oldestPushes: await withPartnerCodes(db, await listOldestOpenPushes(db, PARTNERS_MAX)),
   };
 }
 
 async function readStages(
   db: Db,
-  work: readonly DueWork[],
+  unfinished: readonly CountedWork[],
   pausedPartners: ReadonlySet<string>,
 ): Promise<StageFigures[]> {
   const pausedS = new Map((await listPausedStages(db)).map((one) => [one.stage, Number(one.pausedS)]));
   const outages = new Map((await listOutageFigures(db)).map((one) => [one.stage, one]));
-  const [running, failed] = [await countRunningTasks(db), await countFailedTasks(db)];
+  const work = waitingWorkOf(unfinished);
   const pauses = { stages: new Set<StageName>(pausedS.keys()), partners: pausedPartners };
   const lanes = await countLaneSlots(
     db,
     work.filter(({ dueTasks }) => dueTasks > 0),
   );
-  return backlogByStage(work, pauses).map(({ stage, tasks, oldestS, pausedOldestS }) => ({
-    stage,
-    taskType: routeOf(stage).taskType,
-    waiting: tasks,
-    running: running.get(stage) ?? 0,
-    failed: failed.get(stage) ?? 0,
-    slotsWithWork: countSlotsWithWork(routeOf(stage), work, lanes, pauses),
-    oldestS,
-    pausedOldestS,
-    pausedS: pausedS.get(stage) ?? 0,
-    outageTasks: Number(outages.get(stage)?.tasks ?? 0),
-    outageS: Number(outages.get(stage)?.oldestS ?? 0),
-  }));
+  return backlogByStage(work, pauses).map(({ stage, tasks, oldestS, pausedOldestS }) => {
+    const { running, failed, retrying, stopped, stoppedS } = sumOfStage(unfinished, stage);
+    return {
+      stage,
+      taskType: routeOf(stage).taskType,
+      waiting: tasks,
+      running,
+      failed,
+      retrying,
+      stopped,
+      stoppedS,
+      slotsWithWork: countSlotsWithWork(routeOf(stage), work, lanes, pauses),
+      oldestS,
+      pausedOldestS,
+      pausedS: pausedS.get(stage) ?? 0,
+      outageTasks: Number(outages.get(stage)?.tasks ?? 0),
+      outageS: Number(outages.get(stage)?.oldestS ?? 0),
+    };
+  });
 }
 
 /** Metrics name a partner by its code, or by its id if it has none. */

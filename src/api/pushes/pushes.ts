@@ -16,7 +16,7 @@ import { STORED_PUSH_CODES } from '../../domain/pushes/push-outcome.ts';
 import { withFieldWords } from '../../domain/pushes/pushed-field-words.ts';
 import { REASON_WORDS } from '../../domain/pushes/reason-words.ts';
 import { REMEDY_CODES, remedyOf } from '../../domain/pushes/row-remedy.ts';
-import { traceOf } from '../../domain/pushes/row-trace.ts';
+import { traceOf, waitsForStoppedTask } from '../../domain/pushes/row-trace.ts';
 import { readRowCursor } from '../../http/query.ts';
 import { coverageSchema, rowTracesSchema } from '../../partner-api/reply-schemas.ts';
 import { isoInstant } from '../../store/instant.ts';
@@ -24,6 +24,7 @@ import { findPartnerTerms } from '../../store/ledger/difference-inputs.ts';
 import { listHoldersOfStations } from '../../store/ledger/holders.ts';
 import { listAnyPushes } from '../../store/pushes/push-lists.ts';
 import { listPushPauses, pausedSince } from '../../store/pushes/push-pauses.ts';
+import { findStoppedSince } from '../../store/pushes/push-stops.ts';
 import { listTracedRows } from '../../store/pushes/row-traces.ts';
 import { listNamesOfRows } from '../../store/stations/station-names.ts';
 import {
@@ -167,6 +168,7 @@ export const showPush = show('GET /pushes/{pushId}', {
       ...pushFields,
       attention,
       pauses: z.array(currentPause).meta({ description: 'The pauses for which bills of this push wait.' }),
+      stoppedSince: instant.nullable().meta({ description: 'Since when bills wait for a stopped task.' }),
       ignoredFields: z.array(ignoredField),
     }),
   ),
@@ -178,13 +180,15 @@ export const showPush = show('GET /pushes/{pushId}', {
     const amount = moneyText(sumOf(exceptions.map((place) => place.amount)));
     const { idempotencyKey } = push;
     const pauses = await listPushPauses(store, owner.partnerOrgId, coverage.places);
+    const stoppedSince = coverage.state === 'IN_PROGRESS' ? await findStoppedSince(store, push.pushId) : null;
     return {
       ...coverage,
       ...owner,
       idempotencyKey,
       attention: { rows, amount },
-      pausedSince: pausedSince(pauses),
+      pausedSince: pausedSince(pauses, stoppedSince),
       pauses,
+      stoppedSince,
       ignoredFields: await readAnsweredFields(store, owner.partnerOrgId, push, operator),
     };
   },
@@ -258,7 +262,7 @@ export const listPushRowsRoute = list('GET /pushes/{pushId}/bills', {
           message: trace.message === null ? null : withFieldWords(trace.message, language, basis),
           stationId: station?.stationId ?? null,
           householdName: station?.householdName ?? null,
-          remedy: remedyOf(trace.place, reason),
+          remedy: remedyOf(trace.place, reason, waitsForStoppedTask(row)),
           heldBy: holders.get(`${row.partnerStationNo}/${row.billYearMonth}`) ?? null,
         };
       }),

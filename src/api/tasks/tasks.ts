@@ -32,6 +32,7 @@ export const listAllTasks = list('GET /tasks', {
   filters: {
     type: filter.text('Only tasks of this type.'),
     status: filter.oneOf(TASK_STATUSES as [(typeof TASK_STATUSES)[number]], 'Only tasks in this status.'),
+    stopped: filter.flag('True: only tasks that are stopped, and wait until a person resumes them.'),
     partnerOrgId: filter.partnerOrgId,
     code: filter.text('The task with this code.'),
     businessKey: filter.text('Only tasks with this business key.'),

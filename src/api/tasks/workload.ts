@@ -7,13 +7,16 @@
 
 import { z } from 'zod';
 import { NO_PARTNER } from '../../domain/ids.ts';
+import { type CountedWork, sumOfStage } from '../../domain/tasks/unfinished-work.ts';
 import { listLiveWorkers } from '../../engine/heartbeat.ts';
 import { unavailable } from '../../errors/errors.ts';
 import type { Db } from '../../store/db.ts';
+import { findPaymentHold } from '../../store/installation/payment-holds.ts';
 import { listNamedPartners } from '../../store/overview/today.ts';
 import { ALL_PARTNERS, listPauses } from '../../store/tasks/pauses.ts';
 import { listOutageFigures } from '../../store/tasks/task-figures.ts';
-import { countRunningByWorker, countTaskStates } from '../../store/tasks/task-states.ts';
+import { countRunningByWorker } from '../../store/tasks/task-states.ts';
+import { countUnfinishedWork } from '../../store/tasks/unfinished-work.ts';
 import { countDueTasks, LANE_COUNT_MAX, type LaneLoad, listLaneLoads } from '../../store/tasks/workload.ts';
 import { count, currentPause, id, listOf, namedSchema, partnerName, stageName, text } from '../fields.ts';
 import { ROUTED_STAGES } from '../refusals.ts';
@@ -35,11 +38,18 @@ export const workload = namedSchema(
         'StageLoad',
         z.strictObject({
           stage: stageName,
-          due: count.meta({ description: 'Tasks that could run now; 100000 stands for that many or more.' }),
+          due: count.meta({
+            description:
+              'Tasks that could run now, and stations that wait for a comparison task. Counting stops at 100000 of each.',
+          }),
           later: count.meta({ description: 'Tasks that are due later, for example after a failure.' }),
           failed: count.meta({
             description: 'Tasks without an automatic attempt left; 10000 stands for that many or more.',
           }),
+          retrying: count.meta({
+            description: 'Those of `due` and `later` whose last attempt has failed. Counting stops at 10000.',
+          }),
+          stopped: count.meta({ description: 'Tasks that wait until a person resumes them.' }),
           inOutage: count.meta({
             description: 'Tasks that wait because a server is unavailable or overloaded.',
           }),
@@ -67,8 +77,9 @@ export const workload = namedSchema(
           }),
         ),
       )
-      .meta({ description: 'Partners with work, the longest wait first; at most 20.' }),
+      .meta({ description: 'Partners with running or due work, the longest wait first; at most 20.' }),
     pauses: z.array(currentPause),
+    paymentsOnHold: z.boolean().meta({ description: 'All payments wait until an admin resumes them.' }),
   }),
 );
 
@@ -79,20 +90,21 @@ export const showWorkload = show('GET /workload', {
   publicIn: 'control-plane',
   answer: workload,
   async read({ store }) {
-    const lanes = await listLaneLoads(store);
+    const work = await countUnfinishedWork(store, { isLimited: true });
+    const lanes = [...(await listLaneLoads(store)), ...work.flatMap(laneOfHandovers)];
     const outages = new Map(
       (await listOutageFigures(store)).map(({ stage, tasks }) => [stage, Number(tasks)]),
     );
-    const stages = [];
-    for (const stage of ROUTED_STAGES) {
-      const { due, later, failed } = await countTaskStates(store, stage);
-      const ofStage = lanes.filter((lane) => lane.stage === stage);
-      stages.push({ stage, due, later, failed, inOutage: outages.get(stage) ?? 0, ...sumOf(ofStage) });
-    }
+    const stages = ROUTED_STAGES.map((stage) => {
+      const { stoppedS: _forAlerts, ...counts } = sumOfStage(work, stage);
+      const ofLanes = sumOf(lanes.filter((lane) => lane.stage === stage));
+      return { stage, ...ofLanes, ...counts, inOutage: outages.get(stage) ?? 0 };
+    });
     return {
       stages,
       partners: await listBusyPartners(store, lanes),
       pauses: await listPauses(store, ALL_PARTNERS),
+      paymentsOnHold: (await findPaymentHold(store)) !== null,
     };
   },
 });
@@ -128,7 +140,16 @@ export const showWorkers = show('GET /workers', {
 
 export const WORKLOAD_ROUTES = [showWorkload, listCurrentPauses, showWorkers] as const;
 
-async function listBusyPartners(db: Db, lanes: readonly LaneLoad[]) {
+type Lane = LaneLoad & { readonly handovers?: number };
+
+/** A partner's hand-overs wait beside the tasks of their lane. */
+function laneOfHandovers({ kind, stage, partnerOrgId, count, oldestS }: CountedWork): Lane[] {
+  if (kind !== 'handover') return [];
+  const waitingS = Math.floor(oldestS);
+  return [{ stage, partnerOrgId, slots: 0, heldSlots: 0, running: 0, waitingS, handovers: count }];
+}
+
+async function listBusyPartners(db: Db, lanes: readonly Lane[]) {
   const busy = lanes.filter((lane) => lane.waitingS !== null || lane.running > 0);
   const partners = [...Map.groupBy(busy, (lane) => lane.partnerOrgId)]
     .map(([partnerOrgId, ofPartner]) => ({ partnerOrgId, ofPartner, ...sumOf(ofPartner) }))
@@ -136,19 +157,20 @@ async function listBusyPartners(db: Db, lanes: readonly LaneLoad[]) {
     .sort((one, other) => (other.waitingS ?? -1) - (one.waitingS ?? -1))
     .slice(0, PARTNERS_MAX);
   const waitingLanes = partners.flatMap(({ ofPartner }) =>
-    ofPartner.filter((lane) => lane.waitingS !== null),
+    ofPartner.filter((lane) => lane.waitingS !== null && lane.handovers === undefined),
   );
   // One count for each lane, in the same order.
   const counts = await countDueTasks(db, waitingLanes);
   const names = new Map((await listNamedPartners(db)).map(({ partnerOrgId, name }) => [partnerOrgId, name]));
-  return partners.map(({ partnerOrgId, running, waitingS }) => {
+  return partners.map(({ partnerOrgId, ofPartner, running, waitingS }) => {
+    const handovers = ofPartner.reduce((sum, lane) => sum + (lane.handovers ?? 0), 0);
     const due = counts.filter((_, at) => waitingLanes[at]!.partnerOrgId === partnerOrgId);
     return {
       partnerOrgId: partnerOrgId === NO_PARTNER ? null : partnerOrgId,
       partnerName: names.get(partnerOrgId) ?? null,
       running,
       waitingS,
-      due: due.reduce((sum, count) => sum + count, 0),
+      due: due.reduce((sum, count) => sum + count, handovers),
       // Counting stops at a limit, so the true number may be higher than `due`.
       dueIsMore: due.includes(LANE_COUNT_MAX),
     };

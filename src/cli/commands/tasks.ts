@@ -24,6 +24,7 @@ export function tasksCommand(): Command {
     .addOption(new Option('--stage <stage>').choices(STAGES))
     .option('--type <taskType>')
     .option('--status <status>', 'PENDING, RUNNING, SUCCESS, FAILED, CANCELLED')
+    .option('--stopped', say({ en: 'only stopped tasks', zh: '只列出已停止的任务' }))
     .option('--partner-org-id <id>')
     .option('--business-key <key>')
     .option('--cursor <cursor>', say({ en: 'show the next page', zh: '显示下一页' }))
@@ -105,6 +106,7 @@ interface ListOptions extends AdminOptions, JsonOptions {
   readonly stage?: string;
   readonly type?: string;
   readonly status?: string;
+  readonly stopped?: true;
   readonly partnerOrgId?: string;
   readonly businessKey?: string;
   readonly cursor?: string;
@@ -115,6 +117,7 @@ async function list(options: ListOptions): Promise<void> {
   const filters = Object.entries({ stage, type, status, partnerOrgId, businessKey, cursor });
   const query = new URLSearchParams();
   for (const [name, value] of filters) if (value !== undefined) query.set(name, value);
+  if (options.stopped) query.set('stopped', 'true');
   const client = adminClient(options);
   const page = await client.get<{ items: TaskItem[]; nextCursor: string | null }>(`${TASKS_PATH}?${query}`);
   if (options.json) return printJson(page);

@@ -23,9 +23,7 @@ const LABEL_WIDTH = 24;
 export function actorLines(report: PushReport): string[] {
   return ACTORS.flatMap(([stage, step]) => {
     const stepsSoFar = report.funnel.slice(0, funnelStageNumber(step) + 1);
-    // The last actor also finishes the bills whose month has no snapshot to update.
-    const rows =
-      rowsThatReached(report, step) + (stage === 'bill-snapshot' ? rowsAt(report, 'NO_SNAPSHOT') : 0);
+    const rows = rowsThatReached(report, step);
     if (rows === 0 || stepsSoFar.some(({ pending }) => pending.rows > 0)) return [];
     const passed = say({ en: `${countOf(rows)} passed`, zh: `已处理 ${countOf(rows)}` });
     return `  ${padEnd(stage, STAGE_WIDTH)}${padEnd(say(STAGE_WORDS[stage]), LABEL_WIDTH)}${passed}`;

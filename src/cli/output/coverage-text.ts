@@ -1,6 +1,6 @@
 /**
  * Summarises what became of a push (its coverage): how many rows and how much money are done, and why the others are
- * not (COV-0, COV-1). A row is a pushed bill, and its place says how far it has come; `CURRENT` means done. Each place
+ * not (COV-0, COV-1). A row is a pushed bill, and its place says how far it has come. Each place
  * gets a line with its rows and their amount, followed by an indented line for each reason.
  */
 
@@ -31,7 +31,7 @@ const NOTE_INDENT = ' '.repeat(ROWS_WIDTH + ' '.length + AMOUNT_WIDTH + ' CNY  '
 
 export function coverageText(report: PushReport, notes: readonly PlaceNote[]): string[] {
   const requested = report.funnel.find((step) => step.stage === 'requested') ?? NO_ROWS;
-  const current = report.places.find((sum) => sum.place === 'CURRENT') ?? NO_ROWS;
+  const current = report.funnel.find((step) => step.stage === 'snapshotCurrent') ?? NO_ROWS;
   return [
     say({
       en: `as of ${shanghaiTime(report.asOf)} (Shanghai): ${STATE_WORDS[report.state].en}`,

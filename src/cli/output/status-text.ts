@@ -12,7 +12,14 @@ export function statusText(status: ClusterStatus, codes: PartnerCodes): string[]
 }
 
 function workLines(status: ClusterStatus, codes: PartnerCodes): string[] {
-  return [...stageLines(status), '', ...pauseLines(status, codes), '', ...workerLines(status)];
+  return [
+    ...stageLines(status),
+    '',
+    ...warningLines(status),
+    ...pauseLines(status, codes),
+    '',
+    ...workerLines(status),
+  ];
 }
 
 function upgradeLines({ upgrade }: ClusterStatus): string[] {
@@ -39,11 +46,25 @@ function pushLines({ pushes }: ClusterStatus, codes: PartnerCodes): string[] {
 }
 
 function stageLines({ stages }: ClusterStatus): string[] {
-  const head = say({ en: 'stage,waiting,delayed,running,failed', zh: '处理阶段,等待,延后,运行中,失败' });
-  const rows = stages.map(({ stage, due, later, running, failed }) =>
-    [stage, due, later, running, failed].map(String),
+  const head = say({
+    en: 'stage,waiting,delayed,running,failed,stopped',
+    zh: '处理阶段,等待,延后,运行中,失败,已停止',
+  });
+  const rows = stages.map(({ stage, due, later, running, failed, stopped }) =>
+    [stage, due, later, running, failed, stopped].map(String),
   );
   return table(head.split(','), rows);
+}
+
+function warningLines({ stages, paymentsOnHold }: ClusterStatus): string[] {
+  const retrying = stages
+    .filter((one) => one.retrying > 0)
+    .map(({ stage, retrying }) => ({
+      en: `Failed tasks at ${stage} that will be retried: ${retrying}`,
+      zh: `${stage} 阶段有 ${retrying} 个任务失败，等待自动重试`,
+    }));
+  const hold = { en: 'All payments are on hold.', zh: '已全部止付。' };
+  return [...retrying, ...(paymentsOnHold ? [hold] : [])].map((text) => say(text));
 }
 
 function pauseLines({ pauses }: ClusterStatus, codes: PartnerCodes): string[] {

@@ -9,6 +9,7 @@ export interface TaskItem {
   readonly stage: string;
   readonly partnerOrgId: string;
   readonly status: string;
+  readonly activation: string;
   readonly retryCount: number;
   readonly errorCode: string | null;
   /** A task that has succeeded may have its summary here. */
@@ -30,14 +31,16 @@ export function tasksText(tasks: readonly TaskItem[], codes: PartnerCodes): stri
     en: 'task,stage,partner,status,retries,message',
     zh: '任务,处理阶段,合作方,状态,重试次数,说明',
   });
-  const rows = tasks.map(({ taskCode, stage, partnerOrgId, status, retryCount, errorMessage }) => [
-    taskCode,
-    stage,
-    partnerOrgId === NO_PARTNER ? '-' : (codes.get(partnerOrgId) ?? partnerOrgId),
-    status,
-    String(retryCount),
-    shortened(withSingulars(errorMessage ?? '')),
-  ]);
+  const rows = tasks.map(
+    ({ taskCode, stage, partnerOrgId, status, activation, retryCount, errorMessage }) => [
+      taskCode,
+      stage,
+      partnerOrgId === NO_PARTNER ? '-' : (codes.get(partnerOrgId) ?? partnerOrgId),
+      activation === 'STOPPED' && status !== 'CANCELLED' ? 'STOPPED' : status,
+      String(retryCount),
+      shortened(withSingulars(errorMessage ?? '')),
+    ],
+  );
   return table(head.split(','), rows);
 }
 

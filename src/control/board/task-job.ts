@@ -5,7 +5,7 @@
 import type { JobState, QueueJob, QueueJobJson } from '@bull-board/api/typings/app';
 import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import { isoInstant } from '../../store/instant.ts';
-import type { OneTaskState, TaskInState } from '../../store/tasks/task-states.ts';
+import type { OneTaskState, OpenHandover, TaskInState } from '../../store/tasks/task-states.ts';
 
 const JOB_STATES: Readonly<Record<OneTaskState, JobState>> = {
   running: 'active',
@@ -29,6 +29,33 @@ export function toJob(task: TaskInState, runNow: (taskCode: string) => Promise<v
     remove: async () => {
       throw new Error('Broken assumption: the board removes no tasks');
     },
+  };
+}
+
+/** A station that waits for the comparison, and is in no task yet. Nothing can be done with it on the board. */
+export function handoverToJob(handover: OpenHandover): QueueJob {
+  const { stationTaskId, partnerStationNo, billCount, createTime } = handover;
+  const refuse = async () => {
+    throw new Error('Broken assumption: the board changes no hand-overs');
+  };
+  return {
+    opts: {},
+    getState: async () => 'waiting',
+    toJSON: () => ({
+      id: `hand-over-${stationTaskId}`,
+      name: nameOf({ ...handover, taskType: 'Hand-over' }),
+      timestamp: instantMs(createTime),
+      progress: 0,
+      attemptsMade: 0,
+      failedReason: '',
+      stacktrace: [],
+      data: { partnerStationNo, billCount },
+      returnvalue: null,
+      opts: {},
+    }),
+    retry: refuse,
+    promote: refuse,
+    remove: refuse,
   };
 }
 
@@ -58,7 +85,10 @@ function describe(task: TaskInState): QueueJobJson {
 }
 
 /** `<task type> · <partner> · push <number>`, without the parts that the task does not have. */
-function nameOf({ partnerName, partnerOrgId, pushId, pushNo, taskType }: TaskInState): string {
+function nameOf(
+  work: Pick<TaskInState, 'partnerName' | 'partnerOrgId' | 'pushId' | 'pushNo' | 'taskType'>,
+): string {
+  const { partnerName, partnerOrgId, pushId, pushNo, taskType } = work;
   const partner = partnerName ?? (partnerOrgId === NO_PARTNER ? null : partnerOrgId);
   return [taskType, partner, pushId === NO_PUSH ? null : `push ${pushNo}`]
     .filter((part) => part !== null)

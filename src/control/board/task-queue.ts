@@ -9,17 +9,19 @@ import { runTasksAs } from '../../actions/tasks/run-tasks.ts';
 import { ID_PATTERN } from '../../domain/ids.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { STAGE_WORDS } from '../../domain/tasks/task-words.ts';
+import { sumOfStage, type WorkKind } from '../../domain/tasks/unfinished-work.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
-  countTaskStates,
+  listOpenHandovers,
   listSucceeded,
   listTaskIdsInState,
   listTasksInState,
   type TaskState,
 } from '../../store/tasks/task-states.ts';
+import { countUnfinishedWork, HANDOVER_STAGE } from '../../store/tasks/unfinished-work.ts';
 import { currentBoardUser } from './board-user.ts';
-import { toJob } from './task-job.ts';
+import { handoverToJob, toJob } from './task-job.ts';
 
 /** The state of the tasks on each tab, in the order of the tabs. */
 const STATE_OF_TAB = {
@@ -28,6 +30,7 @@ const STATE_OF_TAB = {
   delayed: 'later',
   failed: 'failed',
   completed: 'succeeded',
+  paused: 'stopped',
 } as const satisfies Partial<Record<JobStatus, TaskState>>;
 type TabStatus = keyof typeof STATE_OF_TAB;
 const TAB_STATUSES = Object.keys(STATE_OF_TAB) as TabStatus[];
@@ -57,7 +60,10 @@ export class TaskQueue extends BaseAdapter {
       allowCompletedRetries: false,
       externalJobUrl: ({ data }) => ({
         displayText: 'Rooftally',
-        href: `/console/tasks?code=${encodeURIComponent(data.taskCode)}`,
+        // A hand-over has no task yet.
+        href: data.taskCode
+          ? `/console/tasks?code=${encodeURIComponent(data.taskCode)}`
+          : '/console/operations',
       }),
     });
     this.#engine = engine;
@@ -83,7 +89,7 @@ export class TaskQueue extends BaseAdapter {
   }
 
   async getJobCounts(): Promise<JobCounts> {
-    const counts = await countTaskStates(this.#engine.store, this.#stage);
+    const counts = await this.#count(['waiting', 'handover', 'running', 'failed', 'stopped']);
     // This is not the total: only the latest successes of recently active partners are listed, at most 100.
     const succeeded = (await listSucceeded(this.#engine.store, this.#stage)).length;
     const all = { ...counts, succeeded };
@@ -97,7 +103,21 @@ export class TaskQueue extends BaseAdapter {
     const ids: string[] = [];
     for (const status of TAB_STATUSES.filter((tab) => statuses.includes(tab)))
       ids.push(...(await listTaskIdsInState(store, this.#stage, STATE_OF_TAB[status], page)));
-    return this.#load([...new Set(ids)]);
+    const jobs = await this.#load([...new Set(ids)]);
+    return statuses.includes('waiting') ? [...jobs, ...(await this.#loadHandovers(page))] : jobs;
+  }
+
+  /** Hand-overs follow the due tasks in their tab. */
+  async #loadHandovers({ skip, limit }: { skip: number; limit: number }): Promise<QueueJob[]> {
+    if (this.#stage !== HANDOVER_STAGE) return [];
+    const { due } = await this.#count(['waiting']);
+    const page = { skip: Math.max(0, skip - due), limit: Math.min(limit, skip + limit - due) };
+    return page.limit > 0 ? (await listOpenHandovers(this.#engine.store, page)).map(handoverToJob) : [];
+  }
+
+  async #count(kinds: readonly WorkKind[]) {
+    const scope = { stages: [this.#stage], kinds, isLimited: true };
+    return sumOfStage(await countUnfinishedWork(this.#engine.store, scope), this.#stage);
   }
 
   async getJob(id: string): Promise<QueueJob | null> {
@@ -122,7 +142,7 @@ export class TaskQueue extends BaseAdapter {
    */
   async retryFailed(): Promise<{ readonly retried: number; readonly skipped: number }> {
     const { store } = this.#engine;
-    const { failed } = await countTaskStates(store, this.#stage);
+    const { failed } = await this.#count(['failed']);
     const ids = await listTaskIdsInState(store, this.#stage, 'failed', { skip: 0, limit: RUN_MAX });
     const taskCodes = (await listTasksInState(store, ids)).map((task) => task.taskCode);
     if (taskCodes.length === 0) return { retried: 0, skipped: 0 };

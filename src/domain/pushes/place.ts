@@ -78,7 +78,8 @@ export const PLACE_MEANINGS: Readonly<Record<PlaceName, PlaceMeaning>> = {
   SKIPPED: { reached: 'paymentEnabled', kind: 'exception' },
   SNAPSHOT_PENDING: { reached: 'refreshed', kind: 'under way' },
   SNAPSHOT_FAILED: { reached: 'refreshed', kind: 'exception' },
-  NO_SNAPSHOT: { reached: 'refreshed', kind: 'named end' },
+  // No snapshot is out of date, and the bill can be paid. Its row still stores the last stage as `left_at`.
+  NO_SNAPSHOT: { reached: 'snapshotCurrent', kind: 'goal' },
   CURRENT: { reached: 'snapshotCurrent', kind: 'goal' },
   CANCELLED: { reached: 'unlocked', kind: 'exception' },
 };
@@ -112,7 +113,7 @@ export function placesOf(...kinds: readonly PlaceMeaning['kind'][]): PlaceName[]
   );
 }
 
-/** The places that mean that a bill has reached this stage of the funnel. If `left_at` is set, that decides instead. */
+/** The places that mean that a bill has reached this stage of the funnel. Short of the goal, `left_at` decides if it is set. */
 export function placesThatReached(stage: FunnelStage): PlaceName[] {
   return (Object.keys(PLACE_MEANINGS) as PlaceName[]).filter(
     (place) => funnelStageNumber(PLACE_MEANINGS[place].reached) >= funnelStageNumber(stage),

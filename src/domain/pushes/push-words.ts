@@ -53,6 +53,7 @@ export const REMEDY_WORDS: Words<RemedyCode> = {
   },
   RETRY_AFTER_PAYMENT: { en: 'An operator retries it after the payment', zh: '付款结束后请运维重试' },
   RETRY_TASK: { en: 'An operator checks the reason and retries', zh: '请运维查看原因并重试' },
+  RESUME_TASK: { en: 'Its task is stopped; an operator resumes it', zh: '任务已停止，请运维恢复' },
 };
 
 export const ACTOR_WORDS: Words<Actor> = {

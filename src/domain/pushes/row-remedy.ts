@@ -12,6 +12,7 @@ export const REMEDY_CODES = [
   'CHECK_STATION_MAPPING',
   'RETRY_AFTER_PAYMENT',
   'RETRY_TASK',
+  'RESUME_TASK',
 ] as const;
 export type RemedyCode = (typeof REMEDY_CODES)[number];
 
@@ -29,8 +30,12 @@ const BY_REASON: Readonly<Record<string, Remedy>> = {
   NO_PLATFORM_STATION: { code: 'COMPLETE_MAPPING_AND_RETRY', actor: 'OPERATOR' },
 };
 
-/** @param reason why the row was refused, or the last error code of its task */
-export function remedyOf(place: PlaceName, reason: string | null): Remedy {
+/**
+ * @param reason why the row was refused, or the last error code of its task
+ * @param isStopped the row waits for a stopped task
+ */
+export function remedyOf(place: PlaceName, reason: string | null, isStopped = false): Remedy {
+  if (isStopped) return { code: 'RESUME_TASK', actor: 'OPERATOR' };
   const { kind } = PLACE_MEANINGS[place];
   if (kind === 'under way') return { code: 'WAIT', actor: 'NOBODY' };
   // The bill is done, or has ended early without an error, for example because a later push has replaced it.

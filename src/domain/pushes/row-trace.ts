@@ -9,7 +9,17 @@
 
 import { type CodedText, errorTextIn } from '../tasks/task-error.ts';
 import type { Language, Text } from '../text.ts';
-import { FUNNEL_STAGES, type FunnelStage, funnelStageNumber, type PlaceName, placeName } from './place.ts';
+import {
+  FUNNEL_STAGES,
+  type FunnelStage,
+  funnelStageNumber,
+  type PlaceName,
+  placeName,
+  WAITING_FOR_ACCOUNT,
+  WAITING_FOR_DIFF,
+  WAITING_FOR_SNAPSHOT,
+  WAITING_FOR_STATION,
+} from './place.ts';
 import type { ReceiptKind } from './receipt.ts';
 import { refusalTextIn, type StoredRefusalText } from './refusal.ts';
 
@@ -17,6 +27,7 @@ import { refusalTextIn, type StoredRefusalText } from './refusal.ts';
 export interface TracedTask {
   /** The code that identifies the task. */
   readonly code: string | null;
+  readonly isStopped?: boolean;
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
   readonly errorValues: CodedText | null;
@@ -116,7 +127,10 @@ export function traceOf(row: TracedRow, language: Language): RowTrace {
     rent: row.rent,
     receipt: row.accepted ? 'ACCEPTED' : 'REFUSED',
     place: placeName(row.place),
-    leftAt: row.leftAt === null ? null : (FUNNEL_STAGES[row.leftAt] ?? null),
+    leftAt:
+      row.leftAt === null || placeName(row.place) === 'NO_SNAPSHOT'
+        ? null
+        : (FUNNEL_STAGES[row.leftAt] ?? null),
     reason: row.reason,
     pointer: row.pointer,
     message:
@@ -135,6 +149,17 @@ export function traceOf(row: TracedRow, language: Language): RowTrace {
     supersededByPushNo: row.supersededByPushNo,
     replacedByPushNo: row.billPushId === row.pushId ? null : row.billPushNo,
   };
+}
+
+/** Whether the task that the row waits for, or has failed in, is stopped. */
+export function waitsForStoppedTask({ place, station, difference, account, snapshot }: TracedRow): boolean {
+  const waits = [
+    [WAITING_FOR_STATION, station],
+    [WAITING_FOR_DIFF, difference],
+    [WAITING_FOR_ACCOUNT, account],
+    [WAITING_FOR_SNAPSHOT, snapshot],
+  ] as const;
+  return waits.some(([places, task]) => task.isStopped === true && places.includes(placeName(place)));
 }
 
 /** The code of the task in which the row failed; null if it did not fail in a task, or was cancelled. */

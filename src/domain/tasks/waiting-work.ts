@@ -2,6 +2,7 @@
 
 import { NO_PARTNER } from '../ids.ts';
 import { STAGES, type StageName } from './stage.ts';
+import type { CountedWork } from './unfinished-work.ts';
 
 /** The waiting tasks of one partner at one stage. */
 export interface WaitingWork {
@@ -15,6 +16,19 @@ export interface WaitingWork {
 export interface DueWork extends WaitingWork {
   /** The waiting tasks whose due time has come. */
   readonly dueTasks: number;
+}
+
+/** The work that waits for workers. A partner's hand-overs are one due task, because one turn takes them all. */
+export function waitingWorkOf(work: readonly CountedWork[]): DueWork[] {
+  return work
+    .filter(({ kind }) => kind === 'waiting' || kind === 'handover')
+    .map(({ kind, stage, partnerOrgId, count, due, oldestS }) => ({
+      stage,
+      partnerOrgId,
+      tasks: count,
+      dueTasks: kind === 'handover' ? 1 : due,
+      oldestS,
+    }));
 }
 
 /** The slots of one partner at one stage. */

@@ -61,11 +61,6 @@ export function countFailedSubmits(db: Db) {
   return countRows(db, rows, session.id, session.updateTime);
 }
 
-export function countFailedTasks(db: Db) {
-  const rows = sql`${task.by('idx_task_failed')} WHERE ${task.failed} = 1`;
-  return countRows(db, rows, task.id, task.updateTime);
-}
-
 const NEWEST_TASKS = 50;
 
 /** Whether one of the newest tasks waits or runs. A failed or stopped task waits for a person or for its retry. */

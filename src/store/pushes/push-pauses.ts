@@ -20,9 +20,14 @@ export async function listPushPauses(
   return pauses.filter(({ stage }) => stage === null || stages.includes(stage));
 }
 
-/** Since when the partner's bills have been waiting, as shown to the partner. Null if they wait for no pause. */
-export function pausedSince(pauses: readonly CurrentPause[]): string | null {
-  return pauses.map(({ since }) => since).sort()[0] ?? null;
+/** Since when the bills have been waiting, as shown to the partner, for whom a stopped task is a pause too. */
+export function pausedSince(
+  pauses: readonly CurrentPause[],
+  stoppedSince: string | null = null,
+): string | null {
+  return (
+    [...pauses.map(({ since }) => since), ...(stoppedSince === null ? [] : [stoppedSince])].sort()[0] ?? null
+  );
 }
 
 /** Like `pausedSince`, if the push's places were not read yet. They are read only while something is paused. */

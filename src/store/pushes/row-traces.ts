@@ -16,6 +16,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { AccountOutcome, DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
 import { AS, alias, is, pick, sql } from '../statement.ts';
+import { isStopped } from '../tasks/task-conditions.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const accountTask = alias(Task, 'account');
@@ -66,7 +67,7 @@ export async function listTracedRows(db: Db, pushId: string, page: TracePage): P
   const reached =
     page.reached === null
       ? sql``
-      : sql`AND IF(${places.leftAt} IS NULL,
+      : sql`AND IF(${places.leftAt} IS NULL OR ${places.place} = ${Place.NO_SNAPSHOT},
         ${places.place} IN (${placesThatReached(page.reached).map((place) => Place[place])}),
         ${places.leftAt} > ${funnelStageNumber(page.reached)})`;
   const ofStations = page.stationSelection === null ? sql`` : ofSelection(pushId, page.stationSelection);
@@ -92,7 +93,11 @@ export async function listTracedRows(db: Db, pushId: string, page: TracePage): P
             ${pick(outcome, 'outcome')}, ${outcome.errorCode.as('outcomeErrorCode')},
             ${outcome.errorMessage.as('outcomeError')}, ${outcome.errorValues.as('outcomeValues')},
             ${snapshotTask.taskCode.as('snapshotCode')}, ${snapshotTask.errorCode.as('snapshotErrorCode')},
-            ${snapshotTask.errorMessage.as('snapshotError')}, ${snapshotTask.errorValues.as('snapshotValues')}
+            ${snapshotTask.errorMessage.as('snapshotError')}, ${snapshotTask.errorValues.as('snapshotValues')},
+            ${isStopped(stationTask)} ${AS.numericOrNull('stationStopped')},
+            ${isStopped(differenceTask)} ${AS.numericOrNull('differenceStopped')},
+            ${isStopped(accountTask)} ${AS.numericOrNull('accountStopped')},
+            ${isStopped(snapshotTask)} ${AS.numericOrNull('snapshotStopped')}
        FROM (SELECT * FROM ${places} WHERE ${places.pushId} = ${pushId}
                 AND ${places.rowNo} > ${page.afterRowNo} ${placeFilter} ${reasonFilter} ${reached} ${ofStations}
                 ORDER BY ${places.rowNo}
@@ -131,11 +136,13 @@ type FlatTrace = RowColumns & { readonly accepted: number } & {
     | `${TaskName | 'outcome'}ErrorCode`
     | `${TaskName | 'outcome'}Error`
     | 'outcome']: string | null;
-} & Readonly<Record<`${TaskName | 'outcome'}Values`, CodedText | null>>;
+} & Readonly<Record<`${TaskName | 'outcome'}Values`, CodedText | null>> &
+  Readonly<Record<`${TaskName}Stopped`, number | string | null>>;
 
 function toTracedRow(row: FlatTrace): TracedRow {
   const taskOf = (task: TaskName) => ({
     code: row[`${task}Code`],
+    isStopped: Number(row[`${task}Stopped`]) === 1,
     errorCode: row[`${task}ErrorCode`],
     errorMessage: row[`${task}Error`],
     errorValues: row[`${task}Values`],

@@ -35,6 +35,11 @@ export function isPendingOrFailed(task: Columns<'status'>): Statement {
   return sql`${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
 }
 
+/** True if the task waits until a person resumes it. A task that was cancelled after its stop keeps its `activation`. */
+export function isStopped(task: Columns<'status' | 'activation'>): Statement {
+  return sql`(${task.activation} = ${Activation.STOPPED} AND ${isPendingOrFailed(task)})`;
+}
+
 /** True if the task is pending or running, has neither failed nor crashed, and is not stopped (STA-17, STA-18). */
 export function isInFirstAttempt(
   task: Columns<'status' | 'retryCount' | 'crashCount' | 'activation'>,

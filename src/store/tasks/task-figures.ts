@@ -1,75 +1,26 @@
 /**
- * Counts open work for metrics. The statements read only open work, and nothing for partners or stages without any.
+ * Reads slots, outages and pauses for metrics. The statements read only open work, and nothing for partners or stages without any.
  *
  * `claimable` is a generated column: 1 if a task waits, is not stopped and may have another attempt; otherwise NULL.
  */
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { TaskStatus } from '../../domain/tasks/task-status.ts';
-import type { DueWork, LaneSlots } from '../../domain/tasks/waiting-work.ts';
+import type { LaneSlots } from '../../domain/tasks/waiting-work.ts';
 import type { Db } from '../db.ts';
 import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
-import { DiffHandover, OpenPush, Push } from '../entities/push.ts';
-import { AS, alias, is, pick, picked, type Statement, sql } from '../statement.ts';
+import { OpenPush, Push } from '../entities/push.ts';
+import { AS, alias, is, pick, sql } from '../statement.ts';
 import type { Lane } from './slots.ts';
+import { secondsSince } from './unfinished-work.ts';
 
 const stageControl = alias(StageControlTable);
-const handover = alias(DiffHandover, 'handover');
 const heldSlot = alias(StageSlot, 'held');
 const open = alias(OpenPush, 'open');
 const partners = alias(PartnerTable);
 const push = alias(Push, 'push');
 const slot = alias(StageSlot);
 const task = alias(Task);
-/** The columns of the subquery `pushes` in `listWaitingHandovers`. */
-const pushes = picked(Push);
-
-/** A time in the future counts as 0, because the task is planned for later and is not late. */
-const secondsSince = (time: Statement) =>
-  sql`GREATEST(0, TIMESTAMPDIFF(MICROSECOND, ${time}, NOW(3)) / 1000000)`;
-
-interface WaitingWorkRow {
-  readonly stage: StageName;
-  readonly partnerOrgId: string;
-  readonly tasks: string;
-  readonly dueTasks: string;
-  readonly oldestS: string;
-}
-
-/** Waiting tasks by stage and partner. */
-export async function listWaitingWork(db: Db): Promise<DueWork[]> {
-  const rows = await db.many<WaitingWorkRow>(
-    sql`SELECT ${pick(task, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
-            SUM(${task.nextExecuteTime} <= NOW(3)) ${AS.text('dueTasks')},
-            ${secondsSince(sql`MIN(${task.nextExecuteTime})`)} ${AS.text('oldestS')}
-       FROM ${task.by('idx_task_claim')} WHERE ${task.claimable} = 1
-      GROUP BY ${task.stage}, ${task.partnerOrgId}`,
-  );
-  return rows.map(toWork);
-}
-
-/**
- * Stations that are written but in no task of the comparison stage yet (STA-17). They wait for that stage like tasks.
- * The search begins with the open pushes, which are few. A `messageTaskId` of 0 means "in no task yet". Only the
- * waiting time is reported; the number of tasks is 0. They count as one due task, because they need a slot.
- */
-export async function listWaitingHandovers(db: Db): Promise<DueWork[]> {
-  const rows = await db.many<WaitingWorkRow>(
-    sql`SELECT 'income-diff' ${AS.unknown('stage')}, ${pick(pushes, 'partnerOrgId')}, 0 ${AS.text('tasks')},
-                 1 ${AS.text('dueTasks')}, ${secondsSince(sql`MIN(since)`)} ${AS.text('oldestS')} FROM (
-       SELECT ${pick(push, 'partnerOrgId')},
-              (SELECT ${handover.createTime} FROM ${handover.by('idx_handover_open')}
-                WHERE ${handover.partnerOrgId} = ${push.partnerOrgId} AND ${handover.messageTaskId} = 0
-                  AND ${handover.pushId} = ${push.pushId} ORDER BY ${handover.stationTaskId} LIMIT 1) since
-         FROM ${open} JOIN ${push} ON ${push.pushId} = ${open.pushId}) pushes
-      WHERE since IS NOT NULL GROUP BY ${pushes.partnerOrgId}`,
-  );
-  return rows.map(toWork);
-}
-
-function toWork({ stage, partnerOrgId, tasks, dueTasks, oldestS }: WaitingWorkRow): DueWork {
-  return { stage, partnerOrgId, tasks: Number(tasks), dueTasks: Number(dueTasks), oldestS: Number(oldestS) };
-}
 
 /** Counts the slots of the given lanes, and of all lanes with a held slot. A slot that names tasks is busy. */
 export async function countLaneSlots(db: Db, lanes: readonly Lane[]): Promise<LaneSlots[]> {
@@ -100,37 +51,6 @@ export async function listOldestOpenPushes(db: Db, limit: number) {
   );
   return rows.map(({ partnerOrgId, ageS }) => ({ partnerOrgId, ageS: Number(ageS) }));
 }
-
-export type TasksByStage = ReadonlyMap<StageName, number>;
-
-/** Tasks that workers are running, as named in the slots. */
-export async function countRunningTasks(db: Db): Promise<TasksByStage> {
-  return byStage(
-    await db.many<Counted>(
-      sql`SELECT ${pick(slot, 'stage')}, SUM(JSON_LENGTH(COALESCE(${slot.taskIds}, JSON_ARRAY()))) ${AS.text('tasks')}
-         FROM ${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL GROUP BY ${slot.stage}`,
-    ),
-  );
-}
-
-/** Tasks without an automatic retry left. */
-export async function countFailedTasks(db: Db): Promise<TasksByStage> {
-  return byStage(
-    await db.many<Counted>(
-      sql`SELECT ${pick(task, 'stage')}, COUNT(*) ${AS.text('tasks')}
-              FROM ${task.by('idx_task_failed')} WHERE ${task.failed} = 1 AND ${task.claimable} IS NULL
-        GROUP BY ${task.stage}`,
-    ),
-  );
-}
-
-interface Counted {
-  readonly stage: StageName;
-  readonly tasks: string;
-}
-
-const byStage = (rows: readonly Counted[]): TasksByStage =>
-  new Map(rows.map(({ stage, tasks }) => [stage, Number(tasks)]));
 
 export interface OutageFigures {
   readonly stage: StageName;

@@ -16,6 +16,7 @@ import { joinPartner, partnerName } from '../lists/names.ts';
 import { OF_STATIONS, tasksOfStations } from '../lists/of-stations.ts';
 import { AS, alias, is, isNot, type Picked, pick, type Statement, sql } from '../statement.ts';
 import { ASKED_TEXT, askedTexts } from '../text-in-sql.ts';
+import { isStopped } from './task-conditions.ts';
 import type { TaskRow } from './tasks.ts';
 
 const outcome = alias(AccountOutcome);
@@ -28,6 +29,7 @@ export interface TaskFilter {
   /** The requested stage, or the stages whose tasks have the requested type. */
   readonly stages: readonly StageName[] | null;
   readonly status: TaskStatus | null;
+  readonly stopped: boolean | null;
   readonly partnerOrgId: string | null;
   readonly taskCode: string | null;
   readonly businessKey: string | null;
@@ -122,6 +124,7 @@ interface ChosenIndex {
     | 'idx_task_business_key'
     | 'idx_task_push'
     | 'idx_task_failed'
+    | 'idx_task_stopped'
     | 'idx_task_claim';
   /** Needed only to make the index usable, in addition to the filters. */
   readonly condition: Statement | null;
@@ -134,6 +137,7 @@ interface ChosenIndex {
 function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIndex {
   if (filter.taskCode !== null) return { index: 'uk_task_code_business', condition: null };
   if (filter.businessKey !== null) return { index: 'idx_task_business_key', condition: null };
+  if (filter.stopped) return { index: 'idx_task_stopped', condition: null };
   // Too many tasks have no push for the index to help.
   if (filter.pushId !== null && filter.pushId !== NO_PUSH) return { index: 'idx_task_push', condition: null };
   const ofStages = sql`${task.stage} IN (${filter.stages ?? stages})`;
@@ -179,12 +183,13 @@ function filtersInIndex(filter: TaskFilter, index: ChosenIndex['index']): (State
 }
 
 function filtersOf(filter: TaskFilter): (Statement | null)[] {
-  const { taskCode, businessKey, pushId, status, stages, partnerOrgId, taskType } = filter;
+  const { taskCode, businessKey, pushId, status, stopped, stages, partnerOrgId, taskType } = filter;
   return [
     taskCode === null ? null : sql`${task.taskCode} = ${taskCode}`,
     businessKey === null ? null : sql`${task.businessKey} = ${businessKey}`,
     pushId === null ? null : sql`${task.pushId} = ${pushId}`,
     status === null ? null : is(task.status, status),
+    stopped === null ? null : stopped ? isStopped(task) : sql`NOT ${isStopped(task)}`,
     stages === null ? null : sql`${task.stage} IN (${stages})`,
     taskType === null ? null : sql`${task.taskType} = ${taskType}`,
     partnerOrgId === null ? null : sql`${task.partnerOrgId} = ${partnerOrgId}`,

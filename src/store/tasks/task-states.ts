@@ -1,6 +1,6 @@
 /**
- * Counts and lists the tasks of one stage by state, for the operators' view. All statements read small indexes and
- * have limits, so that they stay fast with a million waiting tasks. Counts and pages end at these limits.
+ * Lists the work of one stage by state, for Bull Board. All statements read small indexes and have limits, so that they
+ * stay fast with a million waiting tasks. `unfinished-work.ts` counts the same work.
  *
  * `claimable` is a generated column: 1 if a task waits, is not stopped and may have another attempt; otherwise NULL.
  */
@@ -11,55 +11,33 @@ import { StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { pushNoOf } from '../installation/short-numbers.ts';
 import { AS, alias, is, joined, type Picked, pick, picked, type Statement, sql } from '../statement.ts';
+import { isStopped } from './task-conditions.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
+import { handover, OPEN_HANDOVERS, TASKS_THAT_ARE, task, WAITING_MAX } from './unfinished-work.ts';
 
 const partner = alias(PartnerTable);
 const stageSlot = alias(StageSlot);
-const task = alias(Task, 't');
 const tasks = alias(Task);
 /** The columns of the subqueries `waiting` and, in the next line, `latest`. */
 const waiting = picked(Task);
 const newest = picked(Task, 'latest');
 
 /** `later`: due later, after a failure or by plan. `failed`: no automatic attempt is left. */
-export type TaskState = 'running' | 'due' | 'later' | 'failed' | 'succeeded';
-export type TaskStateCounts = Readonly<Record<Exclude<TaskState, 'succeeded'>, number>>;
+export type TaskState = 'running' | 'due' | 'later' | 'failed' | 'stopped' | 'succeeded';
 
-export const WAITING_MAX = 100_000;
-export const FAILED_MAX = 10_000;
 /** No index finds succeeded tasks by time. So only the latest tasks of the partners that worked last are shown. */
 export const SUCCEEDED_MAX = 100;
 const PARTNERS_MAX = 10;
 
 /** Tasks that are due now or later. */
-const waitingAt = (stage: StageName) => sql`
-  SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} <= NOW(3) isDue
-    FROM ${task.by('idx_task_claim')}
-  WHERE ${task.claimable} = 1 AND ${task.stage} = ${stage} LIMIT ${WAITING_MAX}`;
-/** Stops reading as soon as the page is full. */
-const dueAt = (stage: StageName) => sql`SELECT ${pick(task, 'id')} FROM ${task.by('idx_task_claim')}
-  WHERE ${task.claimable} = 1 AND ${task.stage} = ${stage} AND ${task.nextExecuteTime} <= NOW(3)`;
-const failedAt = (stage: StageName) => sql`
-  SELECT ${pick(task, 'id')} FROM ${task.by('idx_task_failed')}
-  WHERE ${task.failed} = 1 AND ${task.stage} = ${stage} AND ${task.claimable} IS NULL ORDER BY ${task.id} DESC`;
+const waitingAt = (
+  stage: StageName,
+) => sql`SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} <= NOW(3) isDue
+  FROM ${TASKS_THAT_ARE.waiting} AND ${task.stage} = ${stage} LIMIT ${WAITING_MAX}`;
+const idsAt = (stage: StageName, kind: keyof typeof TASKS_THAT_ARE) =>
+  sql`SELECT ${pick(task, 'id')} FROM ${TASKS_THAT_ARE[kind]} AND ${task.stage} = ${stage}`;
 
-export async function countTaskStates(db: Db, stage: StageName): Promise<TaskStateCounts> {
-  const row = await db.one(
-    sql`SELECT (SELECT COALESCE(SUM(JSON_LENGTH(${stageSlot.taskIds})), 0) FROM ${stageSlot}
-              WHERE ${stageSlot.stage} = ${stage} AND ${stageSlot.holder} IS NOT NULL) ${AS.text('running')},
-            COALESCE(SUM(waiting.isDue), 0) ${AS.text('due')}, COALESCE(SUM(1 - waiting.isDue), 0) ${AS.text('later')},
-            (SELECT COUNT(*) FROM (${failedAt(stage)} LIMIT ${FAILED_MAX}) failed) ${AS.text('failed')}
-       FROM (${waitingAt(stage)}) waiting`,
-  );
-  return {
-    running: Number(row.running),
-    due: Number(row.due),
-    later: Number(row.later),
-    failed: Number(row.failed),
-  };
-}
-
-/** Waiting tasks come in the order in which they are claimed, partner by partner. Ended tasks come newest first. */
+/** Waiting tasks come in the order in which they are claimed, partner by partner. The others come newest first. */
 export async function listTaskIdsInState(
   db: Db,
   stage: StageName,
@@ -71,10 +49,10 @@ export async function listTaskIdsInState(
   if (state === 'succeeded') return (await listSucceeded(db, stage)).slice(skip, skip + limit);
   const range = sql`LIMIT ${limit} OFFSET ${skip}`;
   const statement =
-    state === 'failed'
-      ? sql`${failedAt(stage)} ${range}`
+    state === 'failed' || state === 'stopped'
+      ? sql`${idsAt(stage, state)} ORDER BY ${task.id} DESC ${range}`
       : state === 'due'
-        ? sql`${dueAt(stage)} ${range}`
+        ? sql`${idsAt(stage, 'waiting')} AND ${task.nextExecuteTime} <= NOW(3) ${range}`
         : sql`SELECT ${pick(waiting, 'id')} FROM (${waitingAt(stage)}) waiting WHERE isDue = 0 ${range}`;
   return selectIds(db, statement);
 }
@@ -112,7 +90,7 @@ export async function listSucceeded(db: Db, stage: StageName): Promise<string[]>
 }
 
 /** The state of a single task, read from its row. */
-export type OneTaskState = TaskState | 'stopped' | 'cancelled';
+export type OneTaskState = TaskState | 'cancelled';
 
 export interface TaskInState extends TaskRow {
   readonly state: OneTaskState;
@@ -120,7 +98,7 @@ export interface TaskInState extends TaskRow {
   readonly pushNo: string;
 }
 
-const { RUNNING, SUCCESS, FAILED: FAILED_STATUS, CANCELLED } = TaskStatus;
+const { RUNNING, SUCCESS, CANCELLED } = TaskStatus;
 
 /** In the order of the given ids. Tasks that no longer exist are left out. */
 export async function listTasksInState(db: Db, wanted: readonly string[]): Promise<TaskInState[]> {
@@ -130,7 +108,7 @@ export async function listTasksInState(db: Db, wanted: readonly string[]): Promi
             CASE WHEN ${is(tasks.status, RUNNING)} THEN 'running' WHEN ${is(tasks.status, SUCCESS)} THEN 'succeeded'
                  WHEN ${is(tasks.status, CANCELLED)} THEN 'cancelled'
                  WHEN ${tasks.claimable} = 1 THEN IF(${tasks.nextExecuteTime} <= NOW(3), 'due', 'later')
-                 WHEN ${is(tasks.status, FAILED_STATUS)} THEN 'failed' ELSE 'stopped' END ${AS.unknown('state')},
+                 WHEN ${isStopped(tasks)} THEN 'stopped' ELSE 'failed' END ${AS.unknown('state')},
             (SELECT ${partner.name} FROM ${partner} WHERE ${partner.partnerOrgId} = ${tasks}.${tasks.partnerOrgId})
                     ${AS.textOrNull('partnerName')},
             ${pushNoOf(sql`${tasks}.${tasks.pushId}`)} ${AS.text('pushNo')}
@@ -138,6 +116,19 @@ export async function listTasksInState(db: Db, wanted: readonly string[]): Promi
   );
   const byId = new Map(rows.map((row) => [row.id, row]));
   return wanted.flatMap((id) => byId.get(id) ?? []);
+}
+
+export type OpenHandover = Awaited<ReturnType<typeof listOpenHandovers>>[number];
+
+/** In the order in which the comparison takes them, partner by partner. */
+export function listOpenHandovers(db: Db, page: { readonly skip: number; readonly limit: number }) {
+  return db.many(
+    sql`SELECT ${pick(handover, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'billCount', 'createTime')},
+            (SELECT ${partner.name} FROM ${partner} WHERE ${partner.partnerOrgId} = ${handover.partnerOrgId})
+                    ${AS.textOrNull('partnerName')},
+            ${pushNoOf(handover.pushId)} ${AS.text('pushNo')}
+       FROM ${OPEN_HANDOVERS} LIMIT ${page.limit} OFFSET ${page.skip}`,
+  );
 }
 
 async function selectIds(db: Db, statement: Statement<Picked<typeof task, 'id'>>): Promise<string[]> {

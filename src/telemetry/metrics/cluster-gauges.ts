@@ -11,6 +11,9 @@ export interface StageFigures {
   readonly waiting: number;
   readonly running: number;
   readonly failed: number;
+  readonly retrying: number;
+  readonly stopped: number;
+  readonly stoppedS: number;
   readonly slotsWithWork: number;
   readonly oldestS: number;
   readonly pausedOldestS: number;
@@ -112,15 +115,22 @@ const ofMonth = (
 export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   {
     name: 'rooftally_tasks',
-    help: 'Tasks that have not ended, by type and status; FAILED have no automatic retry left',
+    help: 'Tasks that have not ended, by type and status. WAITING includes stations that wait for a comparison task, FAILED have no automatic retry left, and STOPPED wait for a person to resume them',
     labelNames: ['stage', 'type', 'status'],
     samplesOf: ({ stages }) =>
-      stages?.flatMap(({ stage, taskType: type, waiting, running, failed }): Sample[] => [
+      stages?.flatMap(({ stage, taskType: type, waiting, running, failed, stopped }): Sample[] => [
         [waiting, { stage, type, status: 'WAITING' }],
         [running, { stage, type, status: 'RUNNING' }],
         [failed, { stage, type, status: 'FAILED' }],
+        [stopped, { stage, type, status: 'STOPPED' }],
       ]),
   },
+  byStage('rooftally_retrying_tasks', 'Waiting tasks whose last attempt has failed', 'retrying'),
+  byStage(
+    'rooftally_task_oldest_stopped_seconds',
+    'How long the oldest stopped task of a stage has been stopped; 0 without one',
+    'stoppedS',
+  ),
   byStage(
     'rooftally_slots_with_work',
     'Slots that run tasks, and free slots that due tasks could fill; work of paused stages and partners does not count',

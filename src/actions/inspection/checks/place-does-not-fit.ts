@@ -118,7 +118,7 @@ const FAULTS: readonly (readonly [condition: Statement, fault: string])[] = [
   ],
   [
     // `leftAt` is the step of the funnel at which a row stopped. Rows in progress and CURRENT rows have none.
-    sql`(${rowPlace.leftAt} IS NULL) <> (${isAt(...placesOf('under way', 'goal'))})`,
+    sql`(${rowPlace.leftAt} IS NULL) <> (${isAt(...placesOf('under way'), 'CURRENT')})`,
     'where it left the funnel does not fit the place',
   ],
   [

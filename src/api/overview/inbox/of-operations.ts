@@ -8,13 +8,15 @@ import { isBrokenOff } from '../../../domain/imports/import-state.ts';
 import { IMPORT_KIND_WORDS } from '../../../domain/imports/import-words.ts';
 import { LEDGER_KINDS } from '../../../domain/imports/open-questions.ts';
 import { link } from '../../../domain/overview/today.ts';
+import { type CountedWork, LASTING_STOP_S } from '../../../domain/tasks/unfinished-work.ts';
 import { sameText } from '../../../domain/text.ts';
 import { listCallbacks } from '../../../store/events/callbacks.ts';
 import { listHandedOver, type ShownImport } from '../../../store/imports/import-lists.ts';
 import { countWaitingByImport } from '../../../store/imports/waiting-differences.ts';
 import { listLatestResults } from '../../../store/inspection/inspections.ts';
 import { instantOrNull, isoInstant } from '../../../store/instant.ts';
-import { countFailedTasks, countIncompleteMappings } from '../../../store/overview/waiting.ts';
+import { countIncompleteMappings } from '../../../store/overview/waiting.ts';
+import { countUnfinishedWork } from '../../../store/tasks/unfinished-work.ts';
 import { counted, type InboxSource, NEWEST, subjectOf } from './source.ts';
 
 /** A file that nobody has confirmed or declined may have been only a trial or a mistake. */
@@ -75,6 +77,11 @@ const lacksColumn = ({ state, choices, refusal, groups, layout, fileBytes }: Sho
   fileBytes !== null &&
   needsAssignment([refusal?.code, ...groups.map(({ code }) => code)], layout?.columns ?? []);
 
+function sumOfWork(work: readonly CountedWork[]) {
+  const [since = null] = work.map((one) => one.since).toSorted();
+  return { count: work.reduce((sum, one) => sum + one.count, 0), since };
+}
+
 export const OPERATION_SOURCES: readonly InboxSource[] = [
   {
     code: 'IMPORT_UNCONFIRMED',
@@ -130,9 +137,19 @@ export const OPERATION_SOURCES: readonly InboxSource[] = [
     actor: 'OPERATOR',
     words: counted('task', 'that failed', '个任务失败'),
     read: async ({ store }) => ({
-      ...(await countFailedTasks(store)),
+      ...sumOfWork(await countUnfinishedWork(store, { kinds: ['failed'] })),
       to: link('tasks', { status: 'FAILED' }),
     }),
+  },
+  {
+    code: 'TASKS_STOPPED',
+    actor: 'OPERATOR',
+    words: counted('stopped task', 'to resume or cancel', '个已停止的任务待恢复或撤销'),
+    async read({ store }) {
+      const stopped = await countUnfinishedWork(store, { kinds: ['stopped'] });
+      if (stopped.every(({ oldestS }) => oldestS <= LASTING_STOP_S)) return [];
+      return { ...sumOfWork(stopped), to: link('tasks', { stopped: 'true' }) };
+    },
   },
   {
     code: 'INSPECTION_FINDINGS',

@@ -1,0 +1,21 @@
+/** Finds the stopped tasks for which bills of a push wait (COV-7). The search begins with the stopped tasks, which are few. */
+import { Place } from '../../domain/pushes/place.ts';
+import type { Db } from '../db.ts';
+import { PushedRowPlace } from '../entities/push.ts';
+import { instantOrNull } from '../instant.ts';
+import { AS, alias, sql } from '../statement.ts';
+import { TASKS_THAT_ARE, task } from '../tasks/unfinished-work.ts';
+
+const rowPlace = alias(PushedRowPlace, 'w');
+
+/** @returns the time of the oldest stop; null without one */
+export async function findStoppedSince(db: Db, pushId: string): Promise<string | null> {
+  // A snapshot task belongs to no push, because all pushes of its station share it.
+  const { since } = await db.one(
+    sql`SELECT MIN(${task.updateTime}) ${AS.textOrNull('since')} FROM ${TASKS_THAT_ARE.stopped}
+           AND (${task.pushId} = ${pushId} OR (SELECT 1 FROM ${rowPlace.by('idx_place_snapshot_task')}
+                 WHERE ${rowPlace.snapshotTaskId} = ${task.id} AND ${rowPlace.pushId} = ${pushId}
+                   AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING} LIMIT 1))`,
+  );
+  return instantOrNull(since);
+}
