@@ -11,6 +11,7 @@
  *
  * Leases use `SYSDATE`, the actual time. `NOW` is the start of the statement, which may have waited for a lock since.
  */
+import type { SLOT_STATES } from '../../domain/tasks/engine-states.ts';
 import type { StageName } from '../../domain/tasks/stage.ts';
 import { hasLeaseExpired, isLeaseTooLong } from '../clock.ts';
 import type { Db } from '../db.ts';
@@ -300,7 +301,7 @@ export interface SlotScan {
  * Keep their exact form: without `claimable` in the GROUP BY, every waiting task would be read.
  */
 export async function scanSlots(db: Db): Promise<SlotScan> {
-  const rows = await db.many<SlotKey & { fence: string; state: 'EXPIRED' | 'HELD' | 'FREE' }>(
+  const rows = await db.many<SlotKey & { fence: string; state: (typeof SLOT_STATES)[number] }>(
     sql`WITH due AS (
        SELECT ${waiting.stage}, ${waiting.partnerOrgId} FROM (
          SELECT ${pick(tasks, 'stage', 'partnerOrgId')}, MIN(${tasks.nextExecuteTime}) first_due

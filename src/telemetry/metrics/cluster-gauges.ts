@@ -149,12 +149,12 @@ export const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   byStage('rooftally_stage_paused_seconds', 'How long the stage has been paused; 0 if it is not', 'pausedS'),
   byStage(
     'rooftally_outage_waiting_tasks',
-    'Tasks that wait because the database refuses their work',
+    'Tasks that wait because the database refuses their work, or the temporary folder is full',
     'outageTasks',
   ),
   byStage(
     'rooftally_outage_waiting_seconds',
-    'How long the first of the tasks has been waiting because the database refuses their work',
+    'How long the first of the tasks has been waiting because the database refuses their work, or the temporary folder is full',
     'outageS',
   ),
   {
