@@ -8,6 +8,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import { PROJECT_FOLDER } from './launch.mjs';
 
 const SOURCES = [
@@ -53,6 +55,7 @@ export async function buildConsole({ force = false, log = console.log } = {}) {
     await generateClient();
     const { build } = await import('vite');
     await build({ configFile: join(PROJECT_FOLDER, 'console', 'vite.config.ts'), logLevel: 'warn' });
+    await compressAssets();
     writeFileSync(FINGERPRINT_FILE, current);
   } finally {
     lock.release();
@@ -75,6 +78,21 @@ export async function generateClient() {
     logs: { level: 'silent', file: false },
   });
   rmSync(document);
+}
+
+/** The server sends these copies to browsers that accept them (src/control/serve-console.ts). */
+async function compressAssets() {
+  const formats = {
+    gz: (bytes) => promisify(gzip)(bytes, { level: 9 }),
+    // The two higher qualities take many times as long, at each first start.
+    br: (bytes) => promisify(brotliCompress)(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
+  };
+  for (const name of globSync('assets/*.{js,css}', { cwd: DIST_FOLDER })) {
+    const file = join(DIST_FOLDER, name);
+    const bytes = readFileSync(file);
+    for (const [ending, compress] of Object.entries(formats))
+      writeFileSync(`${file}.${ending}`, await compress(bytes));
+  }
 }
 
 function fingerprint() {

@@ -5,7 +5,8 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import express, { type RequestHandler, type Response, Router } from 'express';
+import express, { type ErrorRequestHandler, type RequestHandler, type Response, Router } from 'express';
+import serveCompressed from 'express-static-gzip';
 import type { SessionKeys } from '../api/access/session.ts';
 import { hasSession } from '../api/access/signed-in.ts';
 import { RefusedError } from '../errors/errors.ts';
@@ -43,7 +44,12 @@ export function consoleRouter({ sessionKeys, folder = CONSOLE_FOLDER }: ConsoleO
   // The name of an asset changes with its content, so browsers may keep the file for a year.
   router.use(
     '/assets',
-    express.static(join(folder, 'assets'), { immutable: true, maxAge: '1y', index: false }),
+    serveCompressed(join(folder, 'assets'), {
+      enableBrotli: true,
+      orderPreference: ['br'],
+      index: false,
+      serveStatic: { immutable: true, maxAge: '1y' },
+    }),
   );
   // A page that was opened before an update may ask for an old asset. It must not get index.html instead.
   router.use('/assets', (request) => {
@@ -53,11 +59,18 @@ export function consoleRouter({ sessionKeys, folder = CONSOLE_FOLDER }: ConsoleO
       zh: `控制台没有文件 ${file}，请刷新页面。`,
     });
   });
+  router.use('/assets', withoutEncoding);
   router.use(express.static(folder, { index: false, maxAge: '1h' }));
   // Every other address is a page of the console. All pages use the same index.html; its script shows the right one.
   router.get('/{*page}', sendToLogin(sessionKeys), (_request, response) => sendIndex(response, folder));
   return router;
 }
+
+/** The library names the encoding before it opens the file, which a new build may have removed. */
+const withoutEncoding: ErrorRequestHandler = (error, _request, response, next) => {
+  if (!response.headersSent) response.removeHeader('Content-Encoding');
+  next(error);
+};
 
 function sendToLogin(keys: SessionKeys): RequestHandler {
   return (request, response, next) => {

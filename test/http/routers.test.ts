@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { expect } from 'chai';
 import express, { type RequestHandler } from 'express';
 import { pino } from 'pino';
@@ -135,6 +136,31 @@ describe('probes, headers and files', () => {
         "form-action 'self'",
         "frame-ancestors 'none'",
       ]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('CON-73 an asset is sent in the best encoding that the browser accepts', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'rooftally-'));
+    const file = join(folder, 'assets', 'a.js');
+    try {
+      mkdirSync(join(folder, 'assets'));
+      writeFileSync(file, 'script');
+      writeFileSync(`${file}.gz`, gzipSync('script'));
+      writeFileSync(`${file}.br`, brotliCompressSync('script'));
+      const router = consoleRouter({ sessionKeys: new AdminToken('ours'), folder });
+      const open = (accepted: string) => get(router, '/assets/a.js', { 'accept-encoding': accepted });
+      const encodings = { 'gzip, deflate, br': 'br', 'gzip, deflate': 'gzip', identity: undefined };
+      for (const [accepted, encoding] of Object.entries(encodings)) {
+        const { text, headers } = await open(accepted);
+        expect([text, headers['content-encoding']], accepted).to.deep.equal(['script', encoding]);
+        expect(headers['content-type']).to.contain('javascript');
+        expect(headers.vary).to.contain('Accept-Encoding');
+        expect(headers['cache-control']).to.contain('immutable');
+      }
+      rmSync(`${file}.br`);
+      expect(JSON.parse((await open('br')).text), 'after a new build').to.include({ code: 'NO_SUCH_FILE' });
     } finally {
       rmSync(folder, { recursive: true });
     }
