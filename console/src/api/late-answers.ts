@@ -1,11 +1,12 @@
 /** Lets the server answer long work late, so that no proxy ends its request. Pages get the answer as if it had come at once (CON-67). */
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { type LateAnswer, RESPOND_ASYNC } from '../../../src/domain/no-answer.ts';
+import { pauseInPoll } from './poll.ts';
 import { queryClient } from './query-client.ts';
 
-const ASK_EVERY_MS = 300;
+const LONGEST_PAUSE_MS = 300;
 /** A pod that restarts, or a network that stumbles, must not lose the answer. */
-const FAILURES_MAX = 10;
+const FAILURES_MAX = 12;
 const PROGRESS_KEY = ['progress of late answers'];
 
 /** By the path of the request. */
@@ -23,10 +24,10 @@ export const fetchPatiently: typeof fetch = async (input, init) => {
   const show = (share: number | null) =>
     queryClient.setQueryData<Shares>(PROGRESS_KEY, (before) => ({ ...before, [pathname]: share }));
   try {
-    for (let failures = 0; late.ended === null;) {
+    for (let round = 0, failures = 0; late.ended === null; round++) {
       if (failures === FAILURES_MAX) return new Response(null, { status: 504 });
       show(late.progress);
-      await new Promise((resolve) => setTimeout(resolve, ASK_EVERY_MS));
+      await pauseInPoll(round, LONGEST_PAUSE_MS);
       request.signal.throwIfAborted();
       const asked = await fetch(`/admin/api/v1/late-answers/${late.id}`).catch(() => null);
       failures = asked?.ok ? 0 : failures + 1;

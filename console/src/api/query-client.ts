@@ -1,5 +1,6 @@
 /** Caches the API's answers and retries failed queries. If nobody is signed in, it opens the sign-in page. */
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
+import { restartPolls } from './poll.ts';
 import { RefusedError } from './refused-error.ts';
 
 const RETRIES_MAX = 3;
@@ -9,7 +10,7 @@ export const openDialogs = new Set<symbol>();
 
 export const queryClient = new QueryClient({
   queryCache: new QueryCache({ onError: signInIfNeeded }),
-  mutationCache: new MutationCache({ onError: signInIfNeeded }),
+  mutationCache: new MutationCache({ onError: signInIfNeeded, onSuccess: restartPolls }),
   defaultOptions: {
     queries: {
       staleTime: 15_000,

@@ -13,6 +13,7 @@ import {
   showJournalTotalsOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFilters } from '../filters.ts';
 import { roofPath, withQuery } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
@@ -45,7 +46,7 @@ export function JournalPage() {
   const scope = { month, projectCompanyId };
   const totals = useQuery({
     ...showJournalTotalsOptions({ query: scope }),
-    refetchInterval: ({ state }) => state.data?.isComplete === false && REFRESH_MS,
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.isComplete === false, REFRESH_MS),
   });
   useReloadOnChange(totals.data === undefined ? null : `${totals.data.isComplete}`);
   const ofHolder = { ...scope, holder };

@@ -7,6 +7,7 @@ import { Link } from 'react-router';
 import type { BankFigure } from '../../../src/domain/bank/bank-words.ts';
 import { centsOf, centsText } from '../../../src/domain/decimal-text.ts';
 import { type Reconciliation, showReconciliationOptions, signOffMonth } from '../api/client.ts';
+import { pollAlways } from '../api/poll.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ImportButton } from '../imports/import-button.tsx';
@@ -31,7 +32,7 @@ export function ReconciliationPage() {
   const [scope, change] = useFilters(['accountId', 'month']);
   const query = useQuery({
     ...showReconciliationOptions({ query: { ...scope, limit: 1 } }),
-    refetchInterval: REFRESH_MS,
+    refetchInterval: (polled) => pollAlways(polled, REFRESH_MS),
   });
   const one = query.data?.summary;
   useReloadOnChange(one?.version ?? null);

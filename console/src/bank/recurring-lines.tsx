@@ -4,6 +4,7 @@ import { Flex } from 'antd';
 import { proposeRule } from '../../../src/domain/bank/proposed-rule.ts';
 import { moneyText, sumOf } from '../../../src/domain/money.ts';
 import { type BankLine, listBankLinesOptions } from '../api/client.ts';
+import { pollAlways } from '../api/poll.ts';
 import { useFormats } from '../formats.ts';
 import { Amount } from '../parts/amount.tsx';
 import { Refusal } from '../parts/refusal.tsx';
@@ -21,7 +22,7 @@ export function RecurringLines() {
   const formats = useFormats();
   const { data, error } = useQuery({
     ...listBankLinesOptions({ query: { state: 'OPEN', issue: 'UNKNOWN', limit: 1_000 } }),
-    refetchInterval: REFRESH_MS,
+    refetchInterval: (polled) => pollAlways(polled, REFRESH_MS),
     refetchIntervalInBackground: true,
     gcTime: 0,
   });

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { Link } from 'react-router';
 import { daysOf } from '../../../src/domain/month.ts';
 import { listBankMonths, showReconciliation, signOffMonth } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFormats } from '../formats.ts';
 import { ImportButton } from '../imports/import-button.tsx';
 import { reconciliationPath } from '../links.ts';
@@ -38,8 +39,12 @@ export function SignOffAll({ type }: { type: 'primary' | 'default' }) {
     queryFn: readDue,
     enabled,
     refetchIntervalInBackground: true,
-    refetchInterval: ({ state }) =>
-      state.data?.some((one) => one.summary?.isCurrent === false) ? REFRESH_MS : false,
+    refetchInterval: (polled) =>
+      pollIf(
+        polled,
+        polled.state.data?.some((one) => one.summary?.isCurrent === false),
+        REFRESH_MS,
+      ),
   });
   const { ready = [], left = [] } = Object.groupBy(query.data ?? [], ({ summary }) =>
     summary?.isCurrent && summary.openItems + summary.otherSigners.length === 0 ? 'ready' : 'left',

@@ -27,6 +27,7 @@ import {
 } from '../api/client.ts';
 import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ExcessQuestion, useUnbilledRequest } from '../ledger/excess-question.tsx';
@@ -74,7 +75,7 @@ export function BulkActionPage() {
   const { actionId = '' } = useParams();
   const query = useQuery({
     ...showBulkActionOptions({ path: { id: actionId } }),
-    refetchInterval: ({ state }) => (isUnderWay(state.data) ? REFRESH_MS : false),
+    refetchInterval: (polled) => pollIf(polled, isUnderWay(polled.state.data), REFRESH_MS),
   });
   const action = query.data;
   // Reloads the list of items when the state changes, and when the last item is done. The text is only compared with

@@ -9,6 +9,7 @@ import {
   listCallbacksInfiniteOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
+import { type Polled, pollAlways } from '../api/poll.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { ExportButtons } from '../parts/export-buttons.tsx';
@@ -19,7 +20,7 @@ import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 import { CallbackActions, CreateCallback, ReplayDelivery } from './callback-dialogs.tsx';
 
-const LIVE = { ...PAGED, refetchInterval: 5_000 };
+const LIVE = { ...PAGED, refetchInterval: (polled: Polled) => pollAlways(polled, 5_000) };
 const TONES: Readonly<Record<DeliveryState, Tone>> = { PENDING: 'warn', DELIVERED: 'good', FAILED: 'bad' };
 
 export function CallbacksPage() {

@@ -2,6 +2,7 @@
 import { ASKING_CODES, needsAssignment } from '../../../src/domain/imports/import.ts';
 import { LEDGER_KINDS } from '../../../src/domain/imports/open-questions.ts';
 import type { Import, ImportKind } from '../api/client.ts';
+import { type Polled, pollAlways, pollIf } from '../api/poll.ts';
 import type { Tone } from '../parts/state-tag.tsx';
 import { countRows } from './count-rows.ts';
 
@@ -15,16 +16,17 @@ export const STATE_TONES: Readonly<Record<Import['state'], Tone>> = {
   FAILED: 'bad',
 };
 
+const WORKING_REFRESH_MS = 500;
 /** A stopped or failed import goes on when somebody resumes its task. */
-const REFRESH_MS: Partial<Record<Import['state'], number>> = {
-  CHECKING: 500,
-  RUNNING: 500,
-  STOPPED: 5_000,
-  FAILED: 5_000,
-};
+const BROKEN_OFF_REFRESH_MS = 5_000;
 
-export const refreshOf = ({ state }: { state: { data?: Import | undefined } }) =>
-  (state.data && REFRESH_MS[state.data.state]) ?? false;
+export const isWorking = ({ state }: Import) => state === 'CHECKING' || state === 'RUNNING';
+
+export function refreshOf(polled: Polled<Import>): number | false {
+  const one = polled.state.data;
+  if (one?.state === 'STOPPED' || one?.state === 'FAILED') return pollAlways(polled, BROKEN_OFF_REFRESH_MS);
+  return pollIf(polled, one && isWorking(one), WORKING_REFRESH_MS);
+}
 
 export const rowsToWrite = ({ rows }: Import) => rows.CREATED + rows.CHANGED;
 

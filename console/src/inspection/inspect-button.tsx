@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, Progress } from 'antd';
 import { useEffect } from 'react';
 import { showInspectionOptions, startInspection } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { useTexts } from '../texts/language.ts';
 
@@ -31,7 +32,7 @@ export function InspectionProgress({ runId, onEnd }: { runId: string; onEnd: () 
   const queries = useQueryClient();
   const { data } = useQuery({
     ...showInspectionOptions({ path: { runId } }),
-    refetchInterval: REFRESH_MS,
+    refetchInterval: (polled) => pollIf(polled, true, REFRESH_MS),
     staleTime: 0,
   });
   const hasEnded = (data?.endedTime ?? null) !== null;

@@ -3,6 +3,7 @@ import { focusManager, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Descriptions, Flex } from 'antd';
 import { useEffect, useState } from 'react';
 import { approveDeduction, showPreRentCheckOptions } from '../api/client.ts';
+import { pauseInPoll } from '../api/poll.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
 import { Loaded } from '../parts/loaded.tsx';
@@ -59,7 +60,15 @@ function useReloadWhile(isWaiting: boolean): void {
   const queries = useQueryClient();
   useEffect(() => {
     if (!isWaiting) return;
-    const timer = setInterval(() => focusManager.isFocused() && queries.invalidateQueries(), RELOAD_MS);
-    return () => clearInterval(timer);
+    let isOver = false;
+    void (async () => {
+      for (let round = 0; !isOver; round++) {
+        await pauseInPoll(round, RELOAD_MS);
+        if (!isOver && focusManager.isFocused()) await queries.invalidateQueries();
+      }
+    })();
+    return () => {
+      isOver = true;
+    };
   }, [isWaiting, queries]);
 }

@@ -9,6 +9,7 @@ import { Link } from 'react-router';
 import { listPath } from '../../../src/domain/overview/today.ts';
 import { REASONS_OF_RENT } from '../../../src/domain/owed/owed-words.ts';
 import { showJournalTotalsOptions, showOwnerBalanceSumsOptions, type Today } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFormats } from '../formats.ts';
 import { withQuery } from '../links.ts';
 import { FillingNotice, type OwnerFilters } from '../owed/balances/figures.tsx';
@@ -26,7 +27,8 @@ export function useOwedSums() {
   return useQuery({
     ...showOwnerBalanceSumsOptions({ query: { withMonths: 'true' } }),
     refetchOnMount: 'always',
-    refetchInterval: ({ state }) => (state.data?.isBehind ? WHILE_BEHIND_REFRESH_MS : REFRESH_MS),
+    refetchInterval: (polled) =>
+      pollIf(polled, polled.state.data?.isBehind, WHILE_BEHIND_REFRESH_MS) || REFRESH_MS,
   });
 }
 
@@ -38,7 +40,8 @@ export function FourFigures({ answer }: { answer: Today }) {
   const journal = useQuery({
     ...showJournalTotalsOptions({ query: {} }),
     refetchOnMount: 'always',
-    refetchInterval: ({ state }) => (state.data?.isComplete === false ? WHILE_BEHIND_REFRESH_MS : REFRESH_MS),
+    refetchInterval: (polled) =>
+      pollIf(polled, polled.state.data?.isComplete === false, WHILE_BEHIND_REFRESH_MS) || REFRESH_MS,
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new version asks again
   useEffect(() => {

@@ -1,6 +1,7 @@
 /** The request behind Today. It is repeated more often while its figures are about to change. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { showTodayOptions, type Today } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 
 const REFRESH_MS = 30_000;
 const WHILE_RECOUNTING_REFRESH_MS = 4_000;
@@ -12,9 +13,11 @@ export function useToday(filters: { readonly month?: string } = {}) {
     // The user comes back from a cure, and must not find its line again.
     refetchOnMount: 'always',
     placeholderData: keepPreviousData,
-    refetchInterval: ({ state: { data } }) => {
-      if (data?.isWorking || data?.uncountedMonths.length) return WHILE_WORKING_REFRESH_MS;
-      return data?.recountingMonths.length ? WHILE_RECOUNTING_REFRESH_MS : REFRESH_MS;
+    refetchInterval: (polled) => {
+      const { data } = polled.state;
+      const isWorking = data?.isWorking || data?.uncountedMonths.length;
+      const longestMs = isWorking ? WHILE_WORKING_REFRESH_MS : WHILE_RECOUNTING_REFRESH_MS;
+      return pollIf(polled, data && isRecalculating(data), longestMs) || REFRESH_MS;
     },
   });
 }

@@ -9,6 +9,7 @@ import {
   showImportedPayeesOptions,
   showPayeeDecisionOptions,
 } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFormats } from '../formats.ts';
 import { withQuery } from '../links.ts';
 import { LinkButton } from '../parts/link-button.tsx';
@@ -36,7 +37,7 @@ function Payees({ one }: { one: Import }) {
   const counts = useQuery(showImportedPayeesOptions({ path }));
   const progress = useQuery({
     ...showPayeeDecisionOptions({ path }),
-    refetchInterval: ({ state }) => state.data?.last?.state === 'RUNNING' && REFRESH_MS,
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.last?.state === 'RUNNING', REFRESH_MS),
   });
   const last = progress.data?.last;
   useReloadOnChange(last === undefined ? null : `${last?.taskCode} ${last?.state}`);

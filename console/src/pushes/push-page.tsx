@@ -22,6 +22,7 @@ import {
   showPushOptions,
 } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
+import { pollIf } from '../api/poll.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
@@ -58,7 +59,7 @@ export function PushPage() {
   const { pushId = '' } = useParams();
   const query = useQuery({
     ...showPushOptions({ path: { pushId } }),
-    refetchInterval: ({ state }) => (state.data?.state === 'IN_PROGRESS' ? REFRESH_MS : false),
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.state === 'IN_PROGRESS', REFRESH_MS),
   });
   const { data } = query;
   // Reloads the list of rows when the push completes or is reopened.

@@ -14,6 +14,7 @@ import {
   showRentPlanOptions,
   type UndecidedBeyondEnd,
 } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { useFormats } from '../formats.ts';
 import { takesVerdict, VerdictButton } from '../ledger/verdict-button.tsx';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -113,7 +114,7 @@ function Verdict({ platformStationId, items }: StepProps): ReactNode {
       },
     }),
     staleTime: 0,
-    refetchInterval: ({ state }) => (state.data?.items.some(isBehind) ? COMPARED_WITHIN_MS : false),
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.items.some(isBehind), COMPARED_WITHIN_MS),
   });
   return (
     <Loaded query={query}>

@@ -3,6 +3,7 @@
  * terminal, otherwise as lines for a log.
  */
 import { setTimeout as pause } from 'node:timers/promises';
+import { pollPauseMs } from '../../domain/polling.ts';
 import { Failure } from '../../errors/errors.ts';
 import { drawFunnel, type FunnelColumn, progressLine } from '../output/funnel.ts';
 import type { LiveLines } from '../output/live-lines.ts';
@@ -32,12 +33,12 @@ export interface Watch {
   readonly draw?: (columns: readonly WatchedColumn[]) => string[];
 }
 
-const POLL_INTERVAL_MS = 250;
+const LONGEST_PAUSE_MS = 250;
 
 /** @throws Failure `TIMED_OUT`, which names what is still in progress */
 export async function watchPushes(watch: Watch): Promise<PushReport[]> {
   const endMs = Date.now() + watch.deadlineMs;
-  for (;;) {
+  for (let round = 0; ; round++) {
     const reports = await Promise.all(watch.pushes.map(readReport));
     watch.lines.show(draw(watch, reports));
     if (watch.until(reports)) {
@@ -46,7 +47,7 @@ export async function watchPushes(watch: Watch): Promise<PushReport[]> {
       return reports;
     }
     if (Date.now() > endMs) throw timedOut(watch, reports);
-    await pause(POLL_INTERVAL_MS);
+    await pause(pollPauseMs(round, LONGEST_PAUSE_MS));
   }
 }
 

@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Argument, Command } from 'commander';
 import { IMPORT_KINDS } from '../../domain/imports/import.ts';
+import { pollPauseMs } from '../../domain/polling.ts';
 import { Failure } from '../../errors/errors.ts';
 import { type ApiClient, ApiError } from '../client/api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from '../client/choose-client.ts';
@@ -24,7 +25,7 @@ import { print } from '../output/print.ts';
 import { say } from '../output/say.ts';
 
 const API = '/admin/api/v1';
-const POLL_MS = 250;
+const LONGEST_PAUSE_MS = 250;
 /** An import survives a restart of the server, so the command waits for it. */
 const OUTAGE_MAX_MS = 120_000;
 const SHOWN_MAX = 50;
@@ -250,7 +251,8 @@ async function upload(
 /** Shows the progress until the import waits for a person or has ended. */
 async function follow(client: ApiClient, id: string, signal?: AbortSignal): Promise<ImportReport> {
   const screen = new LiveLines(process.stdout);
-  for (let answeredMs = performance.now(); ; await pause(POLL_MS)) {
+  let answeredMs = performance.now();
+  for (let round = 0; ; await pause(pollPauseMs(round++, LONGEST_PAUSE_MS))) {
     signal?.throwIfAborted();
     const report = await client.get<ImportReport>(`${API}/imports/${id}`).catch((error) => {
       const isOutage = !(error instanceof ApiError) || error.status >= 500;

@@ -12,12 +12,12 @@ import {
   startImport,
 } from '../../api/client.ts';
 import { optionalReason } from '../../api/optional-reason.ts';
+import { pauseInPoll } from '../../api/poll.ts';
 import { queryClient } from '../../api/query-client.ts';
-import { hasWork, isAsSeen, isReady } from '../preview.ts';
+import { hasWork, isAsSeen, isReady, isWorking } from '../preview.ts';
 import { changeDrop, changeFile, choose, readDrop } from './dropped-files.ts';
 
-const POLL_MS = 150;
-const POLL_MAX_MS = 2_000;
+const LONGEST_PAUSE_MS = 2_000;
 
 export interface SeenFile {
   readonly key: string;
@@ -80,8 +80,7 @@ export const stopApplying = () => changeDrop({ run: { ...readDrop().run!, isStop
 const isStopping = () => readDrop().run?.isStopping === true;
 
 async function poll<Value>(read: () => Promise<Value>, isOver: (value: Value) => boolean): Promise<Value> {
-  for (let waitMs = POLL_MS; ; waitMs = Math.min(POLL_MAX_MS, waitMs * 1.2)) {
-    await new Promise((resolve) => setTimeout(resolve, waitMs));
+  for (let round = 0; ; await pauseInPoll(round++, LONGEST_PAUSE_MS)) {
     const value = await read();
     if (isOver(value) || isStopping()) return value;
   }
@@ -93,7 +92,7 @@ function waitForImport(id: string): Promise<Import> {
     queryClient.setQueryData(showImportOptions({ path: { id } }).queryKey, data);
     return data;
   };
-  return poll(read, ({ state }) => state !== 'CHECKING' && state !== 'RUNNING');
+  return poll(read, (one) => !isWorking(one));
 }
 
 /** A partner's bills are written after their import has ended. Only the bills of another partner do not depend on them. */

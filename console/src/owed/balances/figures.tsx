@@ -9,6 +9,7 @@ import { bridgeOf } from '../../../../src/domain/owed/bridge.ts';
 import type { OwedReason } from '../../../../src/domain/owed/owed-words.ts';
 import { ZERO } from '../../../../src/domain/statements/figures.ts';
 import { type OwnerBalanceSums, showOwnerBalanceSumsOptions } from '../../api/client.ts';
+import { pollIf } from '../../api/poll.ts';
 import { type FilterValues, useFilters } from '../../filters.ts';
 import { withQuery } from '../../links.ts';
 import { Amount } from '../../parts/amount.tsx';
@@ -38,7 +39,7 @@ export function useSums() {
   const [{ earnedIn, ...scope }] = useFilters([...SCOPE, 'earnedIn']);
   return useQuery({
     ...showOwnerBalanceSumsOptions({ query: earnedIn ? { ...scope, withMonths: 'true' } : scope }),
-    refetchInterval: ({ state }) => (state.data?.isBehind ? REFRESH_MS : false),
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.isBehind, REFRESH_MS),
   });
 }
 

@@ -7,6 +7,7 @@ import { besideReason } from '../../../../src/domain/owed/balances.ts';
 import type { OwedReason } from '../../../../src/domain/owed/owed-words.ts';
 import { listOwnerBalancesInfiniteOptions, type OwnerBalance } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
+import { pollIf } from '../../api/poll.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { roofPath } from '../../links.ts';

@@ -11,6 +11,7 @@ import {
   showBatchesOptions,
   withdrawPaymentList,
 } from '../../api/client.ts';
+import { pauseInPoll } from '../../api/poll.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Amount } from '../../parts/amount.tsx';
@@ -142,11 +143,11 @@ export async function makeWholeList(
   show: (unfinished: PaymentList) => void,
   ...request: Parameters<typeof requestList>
 ) {
-  for (;;) {
+  for (let round = 0; ; round++) {
     const list = await requestList(...request);
     if (list.status !== 'UNFINISHED') return list;
     show(list);
-    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS));
+    await pauseInPoll(round, FOLLOW_MS);
   }
 }
 

@@ -9,6 +9,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Descriptions, Select } from 'antd';
 import { useParams } from 'react-router';
 import { type PaymentOrderDetail, showOrderOptions } from '../../api/client.ts';
+import { type Polled, pollAlways, pollIf } from '../../api/poll.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { Amount } from '../../parts/amount.tsx';
@@ -33,7 +34,7 @@ export function OrderPage() {
   const { orderId = '' } = useParams();
   const query = useQuery({
     ...showOrderOptions({ path: { id: orderId } }),
-    refetchInterval: ({ state }) => refreshMsOf(state.data),
+    refetchInterval: refreshMsOf,
   });
   const order = query.data;
   // Reloads the list of bills whenever the status or the number of locks changes.
@@ -50,11 +51,12 @@ export function OrderPage() {
 }
 
 /** The audit is opened, and locks are released, in the background: all of a void order, and that of each bill after its result. */
-function refreshMsOf(order: PaymentOrderDetail | undefined): number | false {
+function refreshMsOf(polled: Polled<PaymentOrderDetail>): number | false {
+  const order = polled.state.data;
   if (order === undefined || order.locks.held === 0) return false;
   if (order.orderStatus === 'VOID' || order.auditStatus === null || order.paymentList?.isBeingMade)
-    return WORKING_REFRESH_MS;
-  return order.auditStatus === 'APPROVED' ? APPROVED_REFRESH_MS : false;
+    return pollIf(polled, true, WORKING_REFRESH_MS);
+  return order.auditStatus === 'APPROVED' ? pollAlways(polled, APPROVED_REFRESH_MS) : false;
 }
 
 function Order({ order }: { order: PaymentOrderDetail }) {

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
 import { isAmong } from '../../../../src/domain/payments/audit/approvers.ts';
+import { pollPauseMs } from '../../../../src/domain/polling.ts';
 import {
   type DuePayment,
   type ListedPartner,
@@ -15,6 +16,7 @@ import {
   showOrderOptions,
 } from '../../api/client.ts';
 import { useProgress } from '../../api/late-answers.ts';
+import { type Polled, pollIf } from '../../api/poll.ts';
 import { NoAnswerError } from '../../api/refused-error.ts';
 import { useFormats } from '../../formats.ts';
 import { CureLink } from '../../ledger/bill-state.tsx';
@@ -32,6 +34,8 @@ import { SumLine } from '../sum-line.tsx';
 import { AccountTotals, ExpectedTransfers } from './account-totals.tsx';
 
 const REFRESH_MS = 1_000;
+/** A preview reads all due bills of its partner. */
+const PREVIEW_REFRESH_MS = 30_000;
 const PREPARING_MAX_MS = 10 * 60_000;
 
 /** The result of the click for one partner. Without order and refusal, it is still to come. */
@@ -42,11 +46,9 @@ interface Outcome {
 }
 
 /** Bills that were just sent or verified become due by themselves within moments. */
-function refreshOf({ state }: { state: { data?: DuePayment | undefined; dataUpdateCount: number } }) {
-  const isWorking = state.data?.leftOut.some(
-    ({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED' || obstacle === 'WORK_UNDER_WAY',
-  );
-  return isWorking ? state.dataUpdateCount * REFRESH_MS : false;
+function refreshOf(polled: Polled<DuePayment>) {
+  const isWorking = polled.state.data?.leftOut.some(({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED' || obstacle === 'WORK_UNDER_WAY');
+  return pollIf(polled, isWorking, PREVIEW_REFRESH_MS);
 }
 
 export function PayDue() {
@@ -91,16 +93,22 @@ function Preview({ partners }: { partners: readonly ListedPartner[] }) {
     const note = (id: string, outcome: Outcome) => setOutcomes((before) => ({ ...before, [id]: outcome }));
     for (const { partnerOrgId, shown } of toPay) note(partnerOrgId, { shown });
     // A partner whose bills are still being prepared goes to the end of the queue.
-    const queue = toPay.map((one) => ({ ...one, dueMs: 0 }));
+    const queue = toPay.map((one) => ({ ...one, attempt: 0, dueMs: 0 }));
     const endMs = Date.now() + PREPARING_MAX_MS;
-    for (const { partnerOrgId, shown, dueMs } of queue) {
+    for (const { partnerOrgId, shown, attempt, dueMs } of queue) {
       if (dueMs > Date.now()) await new Promise((resolve) => setTimeout(resolve, dueMs - Date.now()));
       try {
         const body = { fingerprint: shown.fingerprint };
         const { data } = await payDue({ throwOnError: true, path: { partnerOrgId }, body });
         if (data.paymentOrderId !== null) note(partnerOrgId, { shown, orderId: data.paymentOrderId });
         else if (Date.now() > endMs) note(partnerOrgId, { shown, refusal: words.notPrepared });
-        else queue.push({ partnerOrgId, shown, dueMs: Date.now() + REFRESH_MS });
+        else
+          queue.push({
+            partnerOrgId,
+            shown,
+            attempt: attempt + 1,
+            dueMs: Date.now() + pollPauseMs(attempt, REFRESH_MS),
+          });
       } catch (error) {
         note(partnerOrgId, {
           shown,
@@ -240,7 +248,8 @@ function Submitted({ orderId, shown, onEnd }: SubmittedProps) {
   const formats = useFormats();
   const query = useQuery({
     ...showOrderOptions({ path: { id: orderId } }),
-    refetchInterval: ({ state: { data } }) => (data === undefined || isRunning(data) ? REFRESH_MS : false),
+    refetchInterval: (polled) =>
+      pollIf(polled, polled.state.data === undefined || isRunning(polled.state.data), REFRESH_MS),
   });
   const order = query.data;
   const hasEnded = order !== undefined && !isRunning(order);

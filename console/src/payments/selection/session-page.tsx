@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { takesSelection } from '../../../../src/domain/payments/orders/payment-submit.ts';
 import { type PaymentSessionDetail, showSessionOptions } from '../../api/client.ts';
+import { pollIf } from '../../api/poll.ts';
 import { useFormats } from '../../formats.ts';
 import { Loaded } from '../../parts/loaded.tsx';
 import { Page } from '../../parts/page.tsx';
@@ -18,8 +19,8 @@ export function SessionPage() {
   const { sessionId = '' } = useParams();
   const query = useQuery({
     ...showSessionOptions({ path: { id: sessionId } }),
-    refetchInterval: ({ state }) =>
-      state.data !== undefined && isInProgress(state.data) ? REFRESH_MS : false,
+    refetchInterval: (polled) =>
+      pollIf(polled, polled.state.data && isInProgress(polled.state.data), REFRESH_MS),
   });
   const session = query.data;
   useReloadOnChange(session === undefined ? null : workStateOf(session));
