@@ -1,8 +1,7 @@
 /** Formats numbers, money, months and times in the user's language. Amounts are decimal texts and never floats. */
-import { useMemo } from 'react';
 import { monthRangeText } from '../../src/domain/month.ts';
 import { TIME_ZONE } from './shanghai-time.ts';
-import { LOCALES, useLanguage } from './texts/language.ts';
+import { type Language, LOCALES, useLanguage } from './texts/language.ts';
 
 export interface Formats {
   money(amount: string): string;
@@ -21,9 +20,13 @@ export interface Formats {
   time(instant: string): string;
 }
 
+/** Building the formatters is slow, and each cell of a table uses them. */
+const built: Partial<Record<Language, Formats>> = {};
+
 export function useFormats(): Formats {
   const { language } = useLanguage();
-  return useMemo(() => formatsFor(LOCALES[language]), [language]);
+  built[language] ??= formatsFor(LOCALES[language]);
+  return built[language];
 }
 
 export function formatsFor(locale: string): Formats {

@@ -2,6 +2,7 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import dayjs from 'dayjs';
+import { createElement } from 'react';
 import { listPath } from '../../src/domain/overview/today.ts';
 
 /** The console is compiled with other settings than the tests, so its modules are loaded by a computed path. */
@@ -26,6 +27,52 @@ describe('console: a busy server', () => {
     };
     for (const [request, expected] of Object.entries(requests))
       expect(isRead(...request.split(' ')), request).to.equal(expected);
+  });
+});
+
+describe('console: waiting', () => {
+  const polledQuery = () => ({ state: { dataUpdateCount: 7, errorUpdateCount: 0 } });
+
+  it('CON-72 a poll begins at 100 ms and slows down to its limit, and begins again for a new wait or a change', async () => {
+    const { pollIf, restartPolls } = await load('api/poll');
+    const query = polledQuery();
+    const afterResponse = (isWaiting = true) => {
+      query.state.dataUpdateCount++;
+      return pollIf(query, isWaiting, 250);
+    };
+    expect(Array.from({ length: 6 }, () => afterResponse())).to.deep.equal([100, 130, 169, 220, 250, 250]);
+    expect([afterResponse(false), afterResponse(), afterResponse()]).to.deep.equal([false, 100, 130]);
+    expect(pollIf(query, true, 250), 'without a new response').to.equal(130);
+    query.state.errorUpdateCount++;
+    expect(pollIf(query, true, 250), 'after a failure').to.equal(169);
+    restartPolls();
+    expect(afterResponse()).to.equal(100);
+  });
+
+  it('CON-72 a regular refresh is quick only after a change', async () => {
+    const { pollAlways, restartPolls } = await load('api/poll');
+    const now = mock.method(performance, 'now', () => 0);
+    try {
+      const query = polledQuery();
+      restartPolls();
+      expect(pollAlways(query, 3_000)).to.equal(100);
+      now.mock.mockImplementation(() => 60_000);
+      expect(pollAlways(query, 3_000)).to.equal(3_000);
+    } finally {
+      now.mock.restore();
+    }
+  });
+
+  it('CON-71 a row counts as changed if any element, value or callback in it differs', async () => {
+    const { drawsTheSame } = await load('parts/draws-the-same');
+    const onClick = () => {};
+    const cell = (props = {}, type = 'b', text = '1.00') =>
+      createElement('div', null, createElement(type, { onClick, style: { top: 0 }, ...props }, text), null);
+    expect(drawsTheSame([cell(), 'a'], [cell(), 'a'])).to.equal(true);
+    const changes = [{ onClick: () => {} }, { style: { top: 1 } }, { title: 'new' }, { key: 'other' }];
+    for (const other of [...changes.map((one) => cell(one)), cell({}, 'i'), cell({}, 'b', '2.00'), null])
+      expect(drawsTheSame(cell(), other)).to.equal(false);
+    expect(drawsTheSame({ day: new Date(0) }, { day: new Date(1) })).to.equal(false);
   });
 });
 

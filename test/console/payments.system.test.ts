@@ -334,6 +334,44 @@ describe('console: payments', () => {
     });
   }
 
+  it('CON-71 a tick draws no other row again, builds no formatter, and does not read the list again', async () => {
+    const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
+    const { page, context, open } = await world.visit({ locale: 'en-GB' });
+    // Each row that is drawn formats its amounts.
+    await context.addInitScript(`
+      globalThis.counted = { formatters: 0, amounts: [] };
+      Intl.NumberFormat = class extends Intl.NumberFormat {
+        constructor(...given) { super(...given); counted.formatters++; }
+        get format() { return (value) => (counted.amounts.push(value), super.format(value)); }
+      };
+    `);
+    const ticks = page.locator('tbody input[type=checkbox]:enabled');
+    const countTick = async (result: string) => {
+      await page.evaluate('counted = { formatters: 0, amounts: [] }');
+      await ticks.first().click();
+      await page.getByText(result).waitFor();
+      await settle(page);
+      return page.evaluate<{ formatters: number; amounts: string[] }>('counted');
+    };
+    const { id } = await ask('POST', '/payment-sessions', opening);
+    await open(`/payment-sessions/${id}`);
+    const lists: string[] = [];
+    page.on('request', (request) => request.url().includes('/candidates?') && lists.push(request.url()));
+    expect((await countTick('1 bill selected')).formatters).to.equal(0);
+    expect(await page.locator('tbody input:checked').count()).to.equal(1);
+    expect(lists).to.deep.equal([]);
+
+    await open('/bills?state=TO_CHECK');
+    const rows = await ticks.count();
+    expect(rows).to.be.above(20);
+    const { formatters, amounts } = await countTick('Verify the 1 selected');
+    expect(formatters).to.equal(0);
+    expect(amounts.length, 'formatted amounts').to.be.below(rows);
+    await ticks.nth(3).click({ modifiers: ['Shift'] });
+    await page.getByText('Verify the 4 selected').waitFor();
+    await context.close();
+  });
+
   it('PAY-11 the clerk sees why a bill could not be selected', async () => {
     const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
     const { page, context, open } = await world.visit({ locale: 'en-GB' });

@@ -1,7 +1,6 @@
 /** The tables of the bank's lines, and of the journal's. */
 
 import { useInfiniteQuery } from '@tanstack/react-query';
-import type { TableProps } from 'antd';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { REPORTED_ISSUES } from '../../../src/domain/bank/candidate.ts';
@@ -24,6 +23,7 @@ import {
 } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Amount } from '../parts/amount.tsx';
+import type { RowSelection } from '../parts/record-rows.tsx';
 import { amountColumn, type ListQuery, RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -38,7 +38,7 @@ interface LinesProps<Query, Item> {
 function useChoice<Item extends BankLine | JournalLine>(
   { data }: ListQuery<Item>,
   onChoose: LinesProps<never, Item>['onChoose'],
-): TableProps<Item>['rowSelection'] {
+): RowSelection<Item> | undefined {
   const { reconciliation: words } = useTexts();
   const [ids, setIds] = useState<string[]>([]);
   useEffect(() => {

@@ -38,18 +38,23 @@ export interface ActionButtonProps extends Action {
 export function ActionButton(props: ActionButtonProps) {
   const { role, label, danger = false, button, onOpen } = props;
   const [open, setOpen] = useState(props.opensAtOnce ?? false);
+  // A list has such a button in each row, and even a closed dialog takes time to draw.
+  const [wasOpened, setWasOpened] = useState(open);
   const noteChange = useFocusAfterRemoval();
   if (!useMayDo(role, label, props.orRole)) return null;
   const show = () => {
     onOpen?.();
     setOpen(true);
+    setWasOpened(true);
   };
   return (
     <>
       <Button {...button} danger={danger} onClick={show} style={props.opensAtOnce ? { display: 'none' } : {}}>
         {label}
       </Button>
-      <ActionDialog {...props} open={open} close={() => setOpen(false)} onChanged={noteChange} />
+      {wasOpened ? (
+        <ActionDialog {...props} open={open} close={() => setOpen(false)} onChanged={noteChange} />
+      ) : null}
     </>
   );
 }

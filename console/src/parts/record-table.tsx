@@ -5,6 +5,14 @@ import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
 import { Amount } from './amount.tsx';
 import { LoadingFailed } from './loaded.tsx';
+import {
+  headingOf,
+  RecordRows,
+  type RowColumn,
+  type RowOptions,
+  RowsContext,
+  WITH_OWN_ROWS,
+} from './record-rows.tsx';
 
 interface Pages<Item> {
   readonly pages: readonly { readonly items: readonly Item[]; readonly nextCursor: string | null }[];
@@ -19,9 +27,8 @@ export interface ListQuery<Item>
   fetchNextPage(): unknown;
 }
 
-export interface RecordTableProps<Item>
-  extends Pick<TableProps<Item>, 'expandable' | 'rowKey' | 'rowSelection'> {
-  readonly columns: (Columns<Item>[number] & { readonly total?: (item: Item) => string | null })[];
+export interface RecordTableProps<Item> extends RowOptions<Item> {
+  readonly columns: (RowColumn<Item> & { readonly total?: (item: Item) => string | null })[];
   /** The totals of the whole list. Without them, the columns with `total` are added up once all rows are loaded (CON-9). */
   readonly totals?: ReactNode;
   readonly query: ListQuery<Item>;
@@ -35,7 +42,7 @@ export interface RecordTableProps<Item>
 }
 
 export function RecordTable<Item extends object>(props: RecordTableProps<Item>) {
-  const { query, emptyText, label, actions, columns, totals, hidesFullCount, ...table } = props;
+  const { query, emptyText, label, actions, columns, totals, hidesFullCount, rowSelection, ...table } = props;
   const { states } = useTexts();
   const formats = useFormats();
   if (query.isError && query.data === undefined) {
@@ -47,6 +54,7 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
   );
   const ownTotals = sums.length > 0 && !query.hasNextPage && <Totals count={items.length} sums={sums} />;
   const shownTotals = items.length > 0 && (totals ?? ownTotals);
+  const rows = <RecordRows {...table} columns={columns} rowSelection={rowSelection} items={items} />;
   return (
     <Flex vertical gap={8}>
       {actions === undefined && !shownTotals ? null : (
@@ -57,23 +65,27 @@ export function RecordTable<Item extends object>(props: RecordTableProps<Item>) 
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard */}
       <section className="wide records" aria-label={label} tabIndex={0}>
-        <Table<Item>
-          {...table}
-          columns={withHeadingsInCells(columns)}
-          size="small"
-          bordered={false}
-          dataSource={items}
-          pagination={false}
-          locale={{
-            emptyText: query.isPending ? (
-              <Skeleton active title={false} paragraph={{ rows: 6, width: '100%' }} />
-            ) : (
-              <div className="soft" style={{ paddingBlock: 8, fontSize: 'inherit' }}>
-                {emptyText}
-              </div>
-            ),
-          }}
-        />
+        <RowsContext value={items.length === 0 ? null : rows}>
+          <Table<Item>
+            {...table}
+            {...(rowSelection && { rowSelection })}
+            components={WITH_OWN_ROWS}
+            columns={columns}
+            size="small"
+            bordered={false}
+            dataSource={items}
+            pagination={false}
+            locale={{
+              emptyText: query.isPending ? (
+                <Skeleton active title={false} paragraph={{ rows: 6, width: '100%' }} />
+              ) : (
+                <div className="soft" style={{ paddingBlock: 8, fontSize: 'inherit' }}>
+                  {emptyText}
+                </div>
+              ),
+            }}
+          />
+        </RowsContext>
       </section>
       {items.length === 0 || (hidesFullCount && !query.hasNextPage) ? null : (
         <Flex justify="center" align="center" gap={12}>
@@ -120,11 +132,10 @@ export function amountColumn<Item>(title: string, total: (item: Item) => string 
 
 type Columns<Item> = NonNullable<TableProps<Item>['columns']>;
 
-/** A table within an element of the class `records` needs these columns. */
+/** Another table within an element of the class `records` needs these columns. */
 export function withHeadingsInCells<Item>(columns: Columns<Item>): Columns<Item> {
-  return columns.map((column) =>
-    typeof column.title === 'string' && column.title !== ''
-      ? { ...column, onCell: () => ({ 'data-heading': column.title }) as HTMLAttributes<HTMLElement> }
-      : column,
-  );
+  return columns.map((column) => ({
+    ...column,
+    onCell: () => ({ 'data-heading': headingOf(column.title) }) as HTMLAttributes<HTMLElement>,
+  }));
 }

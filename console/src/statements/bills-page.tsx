@@ -1,6 +1,7 @@
 /** The bills behind one figure of a statement, or behind all. */
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { Grid } from 'antd';
 import { FIGURES } from '../../../src/domain/statements/figures.ts';
 import {
   listStatementBillsInfiniteOptions,
@@ -25,6 +26,7 @@ export function StatementBillsPage() {
   const filters = { ...given, figure };
   const query = useInfiniteQuery({ ...listStatementBillsInfiniteOptions({ query: filters }), ...PAGED });
   const formats = useFormats();
+  const isNarrow = Grid.useBreakpoint().md === false;
   const [scope] = useFilters(SCOPE);
   const { data: statement } = useQuery(listStatementLinesOptions({ query: scope }));
   // The statement has no total for some of its stations.
@@ -48,8 +50,8 @@ export function StatementBillsPage() {
           render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} />,
         },
         { title: labels.month, dataIndex: 'billYearMonth' },
-        { title: labels.partner, dataIndex: 'partnerName', responsive: ['md'] },
-        { title: words.company, dataIndex: 'projectCompanyName', responsive: ['md'] },
+        { title: labels.partner, dataIndex: 'partnerName', hidden: isNarrow },
+        { title: words.company, dataIndex: 'projectCompanyName', hidden: isNarrow },
         ...(figure === undefined ? FIGURES : [figure]).map((name) =>
           amountColumn(words.figures[name], (bill: StatementBill) => bill[name]),
         ),

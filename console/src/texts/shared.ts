@@ -56,6 +56,8 @@ export const shared = (t: Say) => ({
     total: t('Total', '合计'),
     totals: (count: string) => t(`Total of ${counted(count, 'row')}`, `${count} 条合计`),
     more: t('Show more', '显示更多'),
+    expandRow: t('Expand row', '展开行'),
+    collapseRow: t('Collapse row', '收起行'),
     asOf: (time: string) => t(`As of ${time}`, `截至 ${time}`),
   },
   filters: {

@@ -9,6 +9,9 @@
  */
 
 import {
+  type InfiniteData,
+  matchQuery,
+  type QueryClient,
   useInfiniteQuery,
   useIsMutating,
   useMutation,
@@ -22,6 +25,7 @@ import { stateOf } from '../../../../src/domain/obstacles/obstacles.ts';
 import {
   cancelSession,
   listPaymentCandidatesInfiniteOptions,
+  listPaymentCandidatesInfiniteQueryKey,
   type PaymentCandidate,
   type PaymentCandidateTotals,
   type PaymentSessionDetail,
@@ -30,6 +34,7 @@ import {
   submitSession,
 } from '../../api/client.ts';
 import { PAGED } from '../../api/paged.ts';
+import { pollIf } from '../../api/poll.ts';
 import { useFilters } from '../../filters.ts';
 import { useFormats } from '../../formats.ts';
 import { DespiteDifference } from '../../ledger/bill-facts.tsx';
@@ -67,7 +72,7 @@ type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
 
 /**
  * Changes the selection and reloads the page's data.
- * @param extent whether one bill is changed, or many. It is part of the mutation's key, by which `BillCheckbox` notices
+ * @param extent whether one bill is changed, or many. It is part of the mutation's key, by which `Candidates` notices
  * that a change of many bills is running.
  */
 function useSelect(sessionId: string, extent: 'one' | 'all') {
@@ -80,8 +85,30 @@ function useSelect(sessionId: string, extent: 'one' | 'all') {
     onError: (error) => {
       message.error(error.message);
     },
-    onSettled: () => queries.invalidateQueries(),
+    onSettled: (_, error, body) =>
+      error === null && 'partnerBillIds' in body
+        ? showTicks(queries, sessionId, body)
+        : queries.invalidateQueries(),
   });
+}
+
+/** The list of payable bills may have many pages, and only its ticks have changed. So it is not read again (CON-71). */
+function showTicks(
+  queries: QueryClient,
+  id: string,
+  { change, partnerBillIds }: Extract<SelectionChange, { partnerBillIds: unknown }>,
+): Promise<void> {
+  const payable = { queryKey: listPaymentCandidatesInfiniteQueryKey({ path: { id }, query: VIEWS.payable }) };
+  const tick = (bill: PaymentCandidate) =>
+    partnerBillIds.includes(bill.partnerBillId) ? { ...bill, chosen: change === 'ADD' } : bill;
+  queries.setQueriesData<InfiniteData<{ items: PaymentCandidate[] }>>(
+    payable,
+    (list) =>
+      list && { ...list, pages: list.pages.map((page) => ({ ...page, items: page.items.map(tick) })) },
+  );
+  // A response that is on its way may lack the tick.
+  const current = { ...payable, type: 'active', fetchStatus: 'idle' } as const;
+  return queries.invalidateQueries({ predicate: (query) => !matchQuery(current, query) });
 }
 
 /** Only the clerk who opened a selection can change it. Other people can look at it. */
@@ -94,7 +121,7 @@ function useMaySelect({ creatorUserId }: PaymentSessionDetail): boolean {
 function useCandidateTotals(sessionId: string, query: FilteredProps['filter']) {
   const { data } = useQuery({
     ...showCandidateTotalsOptions({ path: { id: sessionId }, query: { ...query, wait: 'false' } }),
-    refetchInterval: ({ state }) => (state.data?.outdated ? REFRESH_MS : FOLLOW_MS),
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.outdated, REFRESH_MS) || FOLLOW_MS,
   });
   return {
     data: data?.known ? data : undefined,
@@ -428,6 +455,9 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
     selected: words.emptySelected,
   };
   const hasProposals = list.data?.pages.some(({ items }) => items.some(({ proposal }) => proposal !== null));
+  const maySelect = useMaySelect(session);
+  // While all bills of a filter are being selected, the ticks in the list are out of date.
+  const isOutdated = useIsMutating({ mutationKey: ['selection', session.id, 'all'] }) > 0;
   const canTick = view === 'payable' || view === 'selected';
   return (
     <RecordTable<PaymentCandidate>
@@ -443,7 +473,7 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
               {
                 title: '',
                 render: (_: unknown, bill: PaymentCandidate) => (
-                  <BillCheckbox session={session} bill={bill} />
+                  <BillCheckbox sessionId={session.id} bill={bill} disabled={!maySelect || isOutdated} />
                 ),
               },
             ]),
@@ -494,19 +524,22 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
   );
 }
 
-function BillCheckbox({ session, bill }: { session: PaymentSessionDetail; bill: PaymentCandidate }) {
+interface BillCheckboxProps {
+  readonly sessionId: string;
+  readonly bill: PaymentCandidate;
+  readonly disabled: boolean;
+}
+
+function BillCheckbox({ sessionId, bill, disabled }: BillCheckboxProps) {
   const { payments } = useTexts();
-  const select = useSelect(session.id, 'one');
-  const maySelect = useMaySelect(session);
-  // While all bills of a filter are being selected, the ticks in the list are out of date.
-  const isOutdated = useIsMutating({ mutationKey: ['selection', session.id, 'all'] }) > 0;
+  const select = useSelect(sessionId, 'one');
   // Show the user's click at once, before the list is reloaded.
   const isChecked = select.isPending ? select.variables.change === 'ADD' : bill.chosen;
   return (
     <Checkbox
       aria-label={payments.select.one(nameOf(bill), bill.billYearMonth)}
       checked={isChecked}
-      disabled={!maySelect || isOutdated || select.isPending}
+      disabled={disabled || select.isPending}
       onChange={({ target }) =>
         select.mutate({ change: target.checked ? 'ADD' : 'REMOVE', partnerBillIds: [bill.partnerBillId] })
       }
