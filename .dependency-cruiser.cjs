@@ -34,6 +34,9 @@ const files = {
   settingValues: '^src/domain/(clocks|messages/webhook-kind|tasks/stage)\\.ts$',
   // Operators see a push in the form in which its partner sees it.
   replySchemas: '^src/partner-api/reply-schemas\\.ts$',
+  // The benchmark of the console uses the tests' browser, and their invented company with its files and banks.
+  browserCompany:
+    '^test/(console/(chosen-files|company/(banks|company|spreadsheets))|payees/card-form|support/browser/find-browser)\\.ts$',
 };
 
 const base = ['domain', 'errors', 'telemetry', 'queues'];
@@ -61,7 +64,7 @@ const mayImport = {
   main: server,
   cli: [...server, 'stack'],
   // The commands that only a clone of the repository has; `src/cli/program.ts` loads them.
-  bench: [...server, 'stack', 'cli', 'errands'],
+  bench: [...server, 'stack', 'cli', 'errands', 'browserCompany'],
   demo: [...server, 'stack', 'cli', 'errands'],
   errands: server,
 };

@@ -20,6 +20,9 @@ interface CommandOptions extends RegisterSizes {
   readonly besideImport?: number;
   readonly peers?: true | 'engines' | 'recovery' | 'pushes';
   readonly engines?: readonly EngineKey[];
+  readonly console?: number;
+  readonly slowdown: number;
+  readonly checkout?: string;
   readonly postgres?: string;
   readonly partners: number;
   readonly stretch: number;
@@ -43,6 +46,8 @@ const OLD_COMPANY = { roofs: [2_000], bufferPool: '256M' };
 /** A round needs up to two of the 48 new months in `push-data.ts`. */
 const PUSH_ROUNDS_MAX = 20;
 const SCALING = { roofs: 8_000, stretch: 8, stretchMax: 20, workersMax: 32 };
+/** Each partner of the invented company needs roofs for all its exceptions. */
+const CONSOLE = { roofsMin: 200, slowdownMax: 20 };
 const NOT_WITH_SCENARIOS = ['roofs', 'history', 'workers', 'inspection', 'digests', 'report'];
 
 export function benchCommand(): Command {
@@ -164,6 +169,33 @@ export function benchCommand(): Command {
       ).conflicts(['crash', 'reports', 'besideImport', 'peers']),
     )
     .addOption(
+      scenarioOption(
+        '--console <roofs>',
+        say({
+          en: 'instead, time each action of the set-up and of a month in a browser, for so many roofs',
+          zh: '改为在浏览器中测量这么多个电站的初始设置和月度工作的每个操作',
+        }),
+      )
+        .argParser(numberBetween(CONSOLE.roofsMin, ROOFS_MAX))
+        .conflicts(['ledger', 'search', 'stations', 'crash', 'reports', 'besideImport', 'peers']),
+    )
+    .option(
+      '--slowdown <factor>',
+      say({
+        en: 'with --console, make the browser’s processor so many times as slow',
+        zh: '与 --console 同用：将浏览器的处理器放慢这么多倍',
+      }),
+      numberBetween(1, CONSOLE.slowdownMax),
+      1,
+    )
+    .option(
+      '--checkout <folder>',
+      say({
+        en: 'with --console, measure the Rooftally in this folder instead of this one',
+        zh: '与 --console 同用：测量该文件夹中的 Rooftally，而不是当前这个',
+      }),
+    )
+    .addOption(
       new Option(
         '--peers [part]',
         say({
@@ -275,6 +307,13 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
     );
   checkPostgres(options, command);
   const engines = chooseEngines(options, command);
+  if (options.console === undefined && (options.checkout !== undefined || options.slowdown > 1))
+    command.error(
+      say({
+        en: 'Give --checkout and --slowdown only with --console.',
+        zh: '--checkout 和 --slowdown 只能与 --console 同用。',
+      }),
+    );
   const [
     { runBench },
     { jsonOf },
@@ -318,6 +357,12 @@ async function bench(options: CommandOptions, command: Command): Promise<void> {
         log,
       });
       report(...peersText(result));
+      if (options.json === true) console.log(JSON.stringify(result, null, 2));
+      return;
+    }
+    if (options.console !== undefined) {
+      const { measureConsole } = await import('./console/measure-console.ts');
+      const result = await measureConsole(stack, { ...options, roofs: options.console }, log);
       if (options.json === true) console.log(JSON.stringify(result, null, 2));
       return;
     }

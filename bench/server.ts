@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { join } from 'node:path';
 import { readSecretKeys } from '../config/config.ts';
 import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
 import { AdminClient } from '../examples/errands/client.ts';
@@ -25,6 +26,8 @@ export interface Servers {
   readonly roles?: readonly Role[];
   /** The scheduler also runs the jobs of `rare-jobs.ts`, and cannot be paused. */
   readonly hasAllJobs?: boolean;
+  /** The folder of the Rooftally that is started. Default: this one. */
+  readonly checkout?: string;
   /** These override the environment. */
   readonly settings?: NodeJS.ProcessEnv;
 }
@@ -82,8 +85,9 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
     ROOFTALLY_SECRET_KEYS: `bench:${randomBytes(32).toString('base64')}`,
     ROOFTALLY_PORT: '0',
   };
+  const program = join(servers.checkout ?? join(import.meta.dirname, '..'), 'bench', 'server-process.ts');
   const start = (roles: ProcessOptions['roles']) =>
-    startProcess({ roles, startTime, isCore: cluster !== undefined, hasAllJobs }, env, cleanups);
+    startProcess(program, { roles, startTime, isCore: cluster !== undefined, hasAllJobs }, env, cleanups);
   const main = await start(cluster ? ['scheduler'] : (servers.roles ?? ['api', 'worker', 'scheduler']));
   const startEach = (role: Role) =>
     Promise.all(Array.from({ length: cluster?.workers ?? 0 }, () => start([role])));
@@ -99,7 +103,7 @@ export async function startServer(servers: Servers): Promise<BenchServer> {
   store.secretKeys = readSecretKeys(env.ROOFTALLY_SECRET_KEYS);
   const owned = cleanups.move();
   const add = (role: Role) =>
-    startProcess({ roles: [role], startTime, isCore: false, hasAllJobs }, env, owned);
+    startProcess(program, { roles: [role], startTime, isCore: false, hasAllJobs }, env, owned);
   return {
     ...main,
     store,
@@ -146,12 +150,13 @@ function clusterSettings({ workers, stretch }: NonNullable<Servers['cluster']>):
 }
 
 async function startProcess(
+  program: string,
   options: ProcessOptions,
   env: NodeJS.ProcessEnv,
   cleanups: AsyncDisposableStack,
 ): Promise<BenchProcess> {
   // The child gets the arguments of this Node, which are those of every command (`bin/launch.mjs`).
-  const child = fork(new URL('server-process.ts', import.meta.url), [JSON.stringify(options)], { env });
+  const child = fork(program, [JSON.stringify(options)], { env });
   const exited = once(child, 'exit');
   const stop = async () => {
     child.kill('SIGKILL');

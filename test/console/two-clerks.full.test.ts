@@ -5,9 +5,9 @@ import { addMonths } from '../../src/domain/month.ts';
 import { today } from '../payments/lists/transfers-set-up.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import { noteFigure } from '../support/run/figures.ts';
+import { csv } from './chosen-files.ts';
 import {
   button,
-  csv,
   link,
   openTwoClerks,
   START_TIMEOUT_MS,

@@ -2,7 +2,7 @@
 import { CFB, read, utils } from '@e965/xlsx';
 import { expect } from 'chai';
 import { type Moved, type Posted, statementFile, withBalances } from '../../bank/statement-files.ts';
-import { type ChosenFile, csv, workbook } from '../two-clerks.ts';
+import { type ChosenFile, csv, workbook } from '../chosen-files.ts';
 import { type BankName, type Company, type ProjectCompany, receiptKey } from './company.ts';
 
 interface Bank {

@@ -3,7 +3,7 @@
  * product. Amounts are fen. The books begin in December, and the quarterly partners' fourth quarter is unpaid.
  */
 import { Random } from '../../../examples/generator/random.ts';
-import { cardNo } from '../../support/rows/payees.ts';
+import { cardNo } from '../../support/rows/card-no.ts';
 
 export const QUARTER = ['2025-10', '2025-11', '2025-12'] as const;
 export const [DECEMBER, JANUARY] = ['2025-12', '2026-01'] as const;

@@ -1,6 +1,6 @@
 /** The company's own spreadsheets, and the bills in each partner's layout. */
 import { dayNumber, type TestCell } from '../../files/write-files.ts';
-import { type ChosenFile, workbook } from '../two-clerks.ts';
+import { type ChosenFile, workbook } from '../chosen-files.ts';
 import {
   type BillMonth,
   type Company,

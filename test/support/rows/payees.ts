@@ -10,6 +10,7 @@ import {
 } from '../../../src/domain/payees/bank-account.ts';
 import type { SecretKey } from '../../../src/store/secret-box.ts';
 import type { Store } from '../../../src/store/store.ts';
+import { cardNo } from './card-no.ts';
 
 const KEY = Buffer.alloc(32, 'key of the tests');
 /** The keys of the tests' stores and systems, unless a test gives them others. */
@@ -30,13 +31,7 @@ interface Choices extends Partial<AccountDetails> {
   readonly isWaiting?: true;
 }
 
-/** A number of 19 digits that passes the Luhn check. */
-export function cardNo(serial: number): string {
-  const digits = `621799${String(serial).padStart(9, '0')}${String(100 + (serial % 900))}`;
-  const values = [...digits].reverse().map((digit, at) => Number(digit) * (at % 2 === 0 ? 2 : 1));
-  const sum = values.reduce((all, value) => all + (value > 9 ? value - 9 : value), 0);
-  return `${digits}${(10 - (sum % 10)) % 10}`;
-}
+export { cardNo };
 
 let lastSerial = 500_000_000;
 
