@@ -4,12 +4,13 @@ import { expect } from 'chai';
 import { periodOf } from '../../src/domain/ledger/payment-terms.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { today } from '../payments/lists/transfers-set-up.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { cardNo } from '../support/rows/payees.ts';
 import { noteFigure } from '../support/run/figures.ts';
+import { csv, workbook } from './chosen-files.ts';
 import {
   button,
   choose,
-  csv,
   link,
   openTwoClerks,
   START_TIMEOUT_MS,
@@ -18,7 +19,6 @@ import {
   type TwoClerks,
   type,
   untilGuide,
-  workbook,
 } from './two-clerks.ts';
 
 const CLICKS_MAX = 65;
@@ -72,10 +72,14 @@ describe('console: the first day with a company’s own ledger', function () {
     await terms.getByRole('radio', { name: '季初支付上季度' }).click();
     await button(clerk, '新建这些合作方').click();
     await sees(clerk, '确认后将导入');
+    const preset = await clerk.getByLabel('首个出账账期').inputValue();
     await type(clerk.getByLabel('首个出账账期'), month);
     await clerk.keyboard.press('Enter');
+    // In the first month of a quarter, this month is the preset.
+    if (preset !== month) await applyAnswers(clerk);
     await sees(clerk, `${month} 在一个付款期的中间`);
     await clerk.getByRole('radio', { name: '整期都未付' }).click();
+    await applyAnswers(clerk);
     await sees(clerk, '确认后将导入 40 行');
     await sees(clerk.getByRole('row').filter({ hasText: ROOFS[0]!.owner }), `¥${ROOFS[0]!.rent}.00`);
     await office.expectAccessible(clerk);

@@ -6,6 +6,7 @@ import { receiveImport } from '../../src/actions/imports/receive-import.ts';
 import { requestCheck } from '../../src/actions/imports/request-import.ts';
 import type { ImportKindName } from '../../src/domain/imports/import.ts';
 import { sql } from '../../src/store/statement.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { type ConsoleWorld, startConsoleWorld } from '../support/browser/console-world.ts';
 import { Imports } from '../support/database/tables.ts';
 import { askControlOrThrow } from '../support/system/rooftally.ts';
@@ -75,8 +76,10 @@ describe('console: questions of an import', () => {
       expect(await cells.nth(-2).textContent()).to.equal('0');
       await open(`/imports/${importId}?outcome=ALL`);
       await page.getByRole('radio', { name: skip }).click();
+      await applyAnswers(page);
       await page.getByText(leftOut).waitFor();
       await page.getByRole('radio', { name: same }).click();
+      await applyAnswers(page);
       await page.getByRole('cell', { name: '000731', exact: true }).waitFor();
       expect(await page.getByRole('radio', { name: same }).isChecked()).to.equal(true);
       expect(browserErrors).to.deep.equal([]);
@@ -111,6 +114,28 @@ describe('console: questions of an import', () => {
     expect(browserErrors).to.deep.equal([]);
   });
 
+  it('IMP-35 several answers cost one check, and the preview without them cannot be confirmed', async () => {
+    const upload = uploadOf('731,孟庆山\n000741,韩玉兰\n请填写站号,示例');
+    const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
+    await open(`/imports/${await checkAtOnce(world.system.store, upload)}`);
+    const checks: unknown[] = [];
+    page.on('request', (request) => request.url().endsWith('/checks') && checks.push(request.postDataJSON()));
+    const confirm = page.getByRole('button', { name: '确认导入' });
+    await confirm.and(page.locator(':enabled')).waitFor();
+    await page.getByRole('radio', { name: '是同一电站' }).click();
+    await page.getByRole('radio', { name: '是说明或标题' }).click();
+    await page.reload();
+    await page.getByText('有 2 个回答尚未计入预览').waitFor();
+    expect(await page.getByRole('radio', { name: '是同一电站' }).isChecked()).to.equal(true);
+    expect(await confirm.isDisabled()).to.equal(true);
+    expect(checks).to.have.length(0);
+    await applyAnswers(page);
+    await confirm.and(page.locator(':enabled')).waitFor();
+    expect(await page.getByText('待回答').count()).to.equal(0);
+    expect(checks).to.have.length(1);
+    expect(browserErrors).to.deep.equal([]);
+  });
+
   it('FIL-14 IMP-15 a person assigns a file without headings, and says what the bank’s word means', async () => {
     const content = [
       Buffer.from('001|6217009900012300105|286.30|已办结\n002|6221889900012300201|73.55|已办结\n'),
@@ -127,6 +152,7 @@ describe('console: questions of an import', () => {
     await page.getByRole('combobox', { name: '(D)' }).fill('付款结果');
     await page.keyboard.press('Enter');
     await page.getByRole('radio', { name: '还没有最终结果' }).click();
+    await applyAnswers(page);
     await page.getByText('不是最终结果').first().waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
@@ -173,6 +199,7 @@ describe('console: questions of an import', () => {
     await page.getByRole('button', { name: 'Do not import' }).waitFor();
     expect(await page.getByRole('button', { name: 'Confirm import' }).count()).to.equal(0);
     await answer.click();
+    await applyAnswers(page);
     await page.getByText('Confirm to import 1 row with ¥100.00').waitFor();
     expect(browserErrors).to.deep.equal([]);
   });
@@ -199,6 +226,7 @@ describe('console: questions of an import', () => {
     await button('Answer now').click();
     await page.getByText('Only the rows that an earlier import left unanswered').waitFor();
     await page.getByRole('radio', { name: 'The stations are right' }).click();
+    await applyAnswers(page);
     await button('Confirm import').click();
     await page.getByText('Imported 1 row').waitFor();
     await open('/today');

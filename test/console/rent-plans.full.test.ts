@@ -7,6 +7,7 @@ import { readCurrentMonth } from '../../src/store/clock.ts';
 import { type TestRows, xlsxOf } from '../files/write-files.ts';
 import { addUser } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { approveOrder } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { openOptions } from '../support/browser/options.ts';
@@ -139,11 +140,16 @@ describe('console: rent plans', () => {
     await openOptions(page, '晴耕').click();
     await upload(LEDGER);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
+    await applyAnswers(page);
     await page.getByRole('radio', { name: '元/块/年' }).click();
+    await applyAnswers(page);
     // The books begin with the quarter of last month, so they have two to four months of 290.83.
     const lastMonth = addMonths(await readCurrentMonth(system.store), -1);
     const monthOfQuarter = (Number(lastMonth.slice(5)) - 1) % 3;
-    if (monthOfQuarter > 0) await page.getByRole('radio', { name: '整期都未付' }).click();
+    if (monthOfQuarter > 0) {
+      await page.getByRole('radio', { name: '整期都未付' }).click();
+      await applyAnswers(page);
+    }
     const added = ['581.66', '872.49', '1,163.32'][monthOfQuarter];
     await sees(`确认后将导入 3 行，我方租金增减 ¥${added}。`);
     await sees('2 行 · 租金增减 ¥290.83');
@@ -151,6 +157,7 @@ describe('console: rent plans', () => {
     await page.getByRole('columnheader', { name: '每块单价' }).waitFor();
     await page.getByLabel('首个出账账期').fill('2025-01');
     await page.keyboard.press('Enter');
+    await applyAnswers(page);
     await sees(/2025-01 至/);
     await expectAccessible();
     expect(await page.getByText('之前已经导入过').count()).to.equal(0);
@@ -206,6 +213,7 @@ describe('console: rent plans', () => {
     await page.goto(`/console/imports/new?kind=stations&partner=${partnerOrgId}`);
     await upload([LEDGER[1]!, ['WY-3', '农户丙', '潍坊屋顶光伏有限公司', '2040/4/1', '5年', '', '', 1200]]);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
+    await applyAnswers(page);
     await page.getByLabel('首个出账账期').waitFor();
     await page.getByLabel('原因', { exact: true }).fill('新增电站');
     await confirmImport();

@@ -8,31 +8,21 @@ import { CFB } from '@e965/xlsx';
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { type Moved, statementFile, withBalances } from '../bank/statement-files.ts';
-import { type TestRows, xlsxOf } from '../files/write-files.ts';
+import type { TestRows } from '../files/write-files.ts';
 import { resultFile, today, transfersOf } from '../payments/lists/transfers-set-up.ts';
 import { PASSWORD } from '../support/api/users.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { approveCard } from '../support/browser/approve-order.ts';
 import { collectBrowserErrors, settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { type StartOptions, startAsCompany } from '../support/system/started-rooftally.ts';
+import { type ChosenFile, csv, workbook } from './chosen-files.ts';
 
 /** The first start on a machine may have to download a browser. */
 export const START_TIMEOUT_MS = 10 * 60_000;
 const STEP_TIMEOUT_MS = 60_000;
 const FILE_TIMEOUT_MS = 2_000;
-
-export const csv = (name: string, text: string) => ({
-  name,
-  mimeType: 'text/csv',
-  buffer: Buffer.from(text),
-});
-export const workbook = async (name: string, rows: TestRows) => ({
-  name,
-  mimeType: 'application/octet-stream',
-  buffer: await xlsxOf([{ rows }]),
-});
-export type ChosenFile = ReturnType<typeof csv> | Awaited<ReturnType<typeof workbook>>;
 
 export const button = (on: Page | Locator, name: string) => on.getByRole('button', { name, exact: true });
 export const link = (on: Page | Locator, name: string) => on.getByRole('link', { name, exact: true });
@@ -236,6 +226,7 @@ export async function openTwoClerks(companyCount: number, checksAccessibility: b
       if (failedHolder !== undefined) {
         await clerk.getByRole('radio', { name: '继续向这些账户付款' }).click();
         await clerk.getByRole('radio', { name: '继续向这些账户付款', checked: true }).waitFor();
+        await applyAnswers(clerk);
       }
       // A statement whose lines begin on the first of the month needs no answer.
       if (companies.every(({ debits }) => debits[0]!.day.endsWith('-01'))) return;

@@ -10,6 +10,7 @@ import {
   transfersOf,
 } from '../payments/lists/transfers-set-up.ts';
 import { daysAgo, sendToBank } from '../payments/results/two-months.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -125,6 +126,7 @@ describe('console: previews of result files', function () {
     await page.getByRole('radio', { name: '止付这些账户' }).click();
     await page.getByRole('radio', { name: '止付这些账户', checked: true }).waitFor();
     await page.getByRole('radio', { name: '先止付，待核实' }).click();
+    await applyAnswers(page);
     await page.getByRole('button', { name: '确认导入 1 个文件' }).waitFor();
   });
 
@@ -140,8 +142,10 @@ describe('console: previews of result files', function () {
     await page.getByText('3 个文件').first().waitFor();
     const item = (code: string) => page.getByRole('radiogroup', { name: `返回码 ${code}` });
     await item('AAAA').getByRole('radio', { name: '不影响' }).click();
+    await applyAnswers(page);
     await page.getByRole('button', { name: '确认导入 2 个文件' }).waitFor();
     await item('E0213').getByRole('radio', { name: '先保留' }).click();
+    await applyAnswers(page);
     await page.getByRole('button', { name: '确认导入 3 个文件' }).waitFor();
   });
 
@@ -249,6 +253,7 @@ describe('console: previews of result files', function () {
       '失败.csv': resultFile([{ ...failed!, result: '失败' }]),
     });
     await page.getByRole('radio', { name: '先止付，待核实' }).click();
+    await applyAnswers(page);
     await page.getByRole('button', { name: '确认导入 5 个文件', disabled: false }).waitFor();
     const entry = (name: string) => page.locator('.dropped-file', { has: page.getByRole('link', { name }) });
     await page.getByText('1 个文件无须逐个查看').waitFor();

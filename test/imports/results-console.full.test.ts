@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { openTreasury, type Row, resultFile, type Treasury } from '../payments/lists/transfers-set-up.ts';
 import { sendToBank, unusualFile } from '../payments/results/two-months.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { settle, signIn } from '../support/browser/console-world.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
@@ -103,6 +104,7 @@ describe('console: many result files', function () {
     await clerk.getByRole('radio', { name: '付款成功，农户已收到款' }).click();
     await clerk.getByRole('radio', { name: '付款成功，农户已收到款', checked: true }).waitFor();
     await clerk.getByRole('radio', { name: '止付这些账户' }).click();
+    await applyAnswers(clerk);
     const confirm = clerk.getByRole('button', { name: '确认导入 3 个文件', disabled: false });
     await confirm.waitFor();
     await clerk.getByText(/已付合计 ¥330\.00 · 失败或退票 3 行.*¥330\.00/).waitFor();

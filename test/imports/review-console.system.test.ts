@@ -3,6 +3,7 @@
 import { expect } from 'chai';
 import { readCurrentMonth } from '../../src/store/clock.ts';
 import { findImport } from '../../src/store/imports/imports.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { type ConsoleWorld, startConsoleWorld, type Visit } from '../support/browser/console-world.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -51,6 +52,7 @@ describe('console: the review of a ledger', () => {
     const quarterly = choice('多久付一次', '季初支付上季度');
     await quarterly.click();
     await choice('合同租金', '只导入电站').click();
+    await applyAnswers(visit.page);
     await visit.page.getByRole('radio', { name: '只导入电站', checked: true, disabled: false }).waitFor();
     expect(await quarterly.isChecked()).to.equal(true);
     await visit.page.reload();

@@ -1,6 +1,7 @@
 /** A ledger with thirteen different edits, as a clerk sees its review. */
 import { expect } from 'chai';
 import type { Locator } from 'playwright-core';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { type ConsoleWorld, startConsoleWorld, type Visit } from '../support/browser/console-world.ts';
 import { cardNo, TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 
@@ -169,6 +170,7 @@ describe('console: the order of a review', () => {
     await upload(ledger({}, '院门朝东'));
     await takeRemark();
     await page.getByRole('radio', { name: /关闭先前的问题/ }).click();
+    await applyAnswers(page);
     await confirm();
     await page.goto(replaced);
     await page.getByText('此预览已被后来的导入取代').waitFor();
@@ -177,6 +179,7 @@ describe('console: the order of a review', () => {
 
     await upload(ledger({ 户主姓名: '韩玉兰' }, '院门朝西'));
     await takeRemark();
+    await applyAnswers(page);
     await region('将要保存的变动').getByText('有更改（涉及隐私，不显示）').waitFor();
     await confirm();
     await page.getByText('1 项待回答').waitFor();

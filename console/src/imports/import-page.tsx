@@ -125,7 +125,7 @@ function Parts({ one, kind }: { one: Import; kind: ImportKind }) {
         stages={one.kind === 'mappings' ? ['import', 'mapping-import'] : ['import']}
       />
       <Review one={one} mayCheck={mayCheck} check={check} />
-      <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
+      <UnsentAnswers files={[one]} mayCheck={mayCheck} check={check} apply={() => check.mutate({})} />
       <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />
       {mayCheck ? <WholeMonths all={[one]} /> : null}
       {one.kind === 'bank-lines' && isOpen ? (

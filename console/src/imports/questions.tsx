@@ -1,4 +1,4 @@
-/** One list of all that a file cannot settle, with the likely answers preset. An answer has it checked again (IMP-7). */
+/** One list of all that a file cannot settle, with the likely answers preset. Answers are collected (IMP-7, IMP-35). */
 
 import { Card, Radio } from 'antd';
 import type { Import } from '../api/client.ts';
@@ -7,6 +7,7 @@ import { UnknownPartners } from '../partners/unknown-partners.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
+import { changeDrafts, FIRST_MONTH, useUnsentAnswers } from './drafts.ts';
 import { awaitsAnswers, plainQuestionsOf } from './preview.ts';
 import { QuestionItems } from './review/question-items.tsx';
 import { byUrgency, topicOf } from './review/topics.ts';
@@ -51,13 +52,12 @@ export function Questions(props: QuestionsProps) {
 export function Question({
   one,
   mayCheck,
-  check,
   question,
 }: QuestionsProps & { question: Import['questions'][number] }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { code, text, rows, options, answer, items } = question;
-  const sent = check.isPending ? check.variables?.answers : undefined;
+  const { code, text, rows, options, items } = question;
+  const answer = useUnsentAnswers([one])[0]![code] ?? question.answer;
   return (
     <li className="question">
       <span>
@@ -70,22 +70,23 @@ export function Question({
         ) : null}
       </span>
       {items !== undefined ? (
-        <QuestionItems one={one} question={question} mayCheck={mayCheck} check={check} />
+        <QuestionItems files={[one]} question={question} mayCheck={mayCheck} />
       ) : (
         <Radio.Group
           name={`${one.id} ${code}`}
           aria-label={text}
           options={options}
-          value={sent?.[code] ?? answer}
+          value={answer}
           disabled={!mayCheck}
-          onChange={({ target }) => check.mutate({ answers: { [code]: target.value } })}
+          onChange={({ target }) => changeDrafts('answers', one.id, { [code]: target.value })}
         />
       )}
     </li>
   );
 }
 
-export function FirstMonth({ one, mayCheck, check }: QuestionsProps) {
+export function FirstMonth({ one, mayCheck }: QuestionsProps) {
+  const month = useUnsentAnswers([one])[0]![FIRST_MONTH] ?? one.billFromMonth;
   const { imports: words } = useTexts();
   return (
     <li className="question">
@@ -95,8 +96,8 @@ export function FirstMonth({ one, mayCheck, check }: QuestionsProps) {
         label={words.firstMonth}
         allowClear={false}
         disabled={!mayCheck}
-        value={one.billFromMonth}
-        onChange={(month) => check.mutate({ billFromMonth: month! })}
+        value={month}
+        onChange={(chosen) => changeDrafts('answers', one.id, { [FIRST_MONTH]: chosen! })}
       />
     </li>
   );

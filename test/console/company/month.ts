@@ -5,7 +5,8 @@ import type { Locator } from 'playwright-core';
 import { fillForm, readForm } from '../../payees/card-form.ts';
 import { approveCard, PASSWORD_CONCERN } from '../../support/browser/approve-order.ts';
 import { printPages } from '../../support/browser/printing.ts';
-import { button, type ChosenFile, choose, link, sees, stepOf } from '../two-clerks.ts';
+import type { ChosenFile } from '../chosen-files.ts';
+import { button, choose, link, sees, stepOf } from '../two-clerks.ts';
 import {
   type BillMonth,
   DECEMBER,
@@ -80,8 +81,7 @@ async function importBills(team: Team, month: BillMonth): Promise<void> {
   const files = await billFiles(team.company, month);
   await team.screenshot(clerk, `today-before-${month}`);
   await choose(button(stepOf(clerk, '账单'), '导入账单'), files);
-  if (month === DECEMBER)
-    for (const name of ['按我方各月租金的比例拆分', '2025-10 – 2025-12', '是租金']) await answer(clerk, name);
+  if (month === DECEMBER) await answer(clerk, '按我方各月租金的比例拆分', '2025-10 – 2025-12', '是租金');
   await confirmFiles(team, files.length, 'bills');
 }
 

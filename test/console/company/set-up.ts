@@ -37,7 +37,7 @@ async function importLedger({ company, openToday, screenshot, confirmImport }: T
   await choose(button(clerk, '选择文件'), [await ledgerFile(company)]);
   await button(clerk, '新建这些合作方').click();
   await button(clerk, '新建这些合作方').waitFor({ state: 'detached' });
-  for (const name of ['合作方账单所用的站号', '整期都未付']) await answer(clerk, name);
+  await answer(clerk, '合作方账单所用的站号', '整期都未付');
   await sees(clerk, `确认后将导入 ${company.roofs.length.toLocaleString('en')} 行`);
   await giveReason(clerk, '首次建账');
   await screenshot(clerk, 'ledger');

@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { AdminClient } from '../../../examples/errands/client.ts';
 import { answerDataGap } from '../../../examples/errands/errands.ts';
 import { PASSWORD } from '../../support/api/users.ts';
+import { applyAnswers } from '../../support/browser/apply-answers.ts';
 import { settle, signIn } from '../../support/browser/console-world.ts';
 import { openTestStore } from '../../support/database/database.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
@@ -110,10 +111,15 @@ function watchRequests(page: Page): ReadonlySet<unknown> {
   return open;
 }
 
-/** Chooses an answer that must not be preset, and waits until the files are checked again. */
-export async function answer(page: Page, name: string): Promise<void> {
-  await page.getByRole('radio', { name, checked: false }).click();
-  await page.getByRole('radio', { name, checked: true, disabled: false }).waitFor();
+/** Chooses answers that must not be preset. The files are checked when the next question is not shown yet, and at the end. */
+export async function answer(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const [at, name] of names.entries()) {
+    await page.getByRole('radio', { name, checked: false }).click();
+    const next = names[at + 1];
+    if (next !== undefined && (await page.getByRole('radio', { name: next }).count()) > 0) continue;
+    await applyAnswers(page);
+    await page.getByRole('radio', { name, checked: true, disabled: false }).waitFor();
+  }
 }
 
 export const giveReason = (page: Page, reason: string): Promise<void> =>

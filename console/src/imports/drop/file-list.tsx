@@ -1,10 +1,11 @@
 /** One preview for all dropped files: first the open choices, then the files in the order in which they apply (IMP-22). */
 
-import { useIsMutating } from '@tanstack/react-query';
+import { useIsMutating, useMutation, useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Progress } from 'antd';
 import { useNavigate } from 'react-router';
 import { turnOf } from '../../../../src/domain/imports/recognition.ts';
 import { moneyText, sumOf } from '../../../../src/domain/money.ts';
+import { isAboutHold } from '../../../../src/domain/payments/results/blamed-account.ts';
 import type { Import, ImportKinds } from '../../api/client.ts';
 import { WholeMonths } from '../../bank/statement-fields.tsx';
 import { useFormats } from '../../formats.ts';
@@ -12,11 +13,13 @@ import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
 import { countRows } from '../count-rows.ts';
-import { useHasUnsentAnswers } from '../drafts.ts';
+import { readDrafts, useHasUnsentAnswers } from '../drafts.ts';
 import { hasWarning, hasWork, isReady, lacksColumn, needsReason, rowsToWrite } from '../preview.ts';
+import { UnsentAnswers } from '../review/notices.tsx';
+import { checkOpenFiles } from '../use-check-again.ts';
 import { applyFiles, stopApplying } from './apply-files.ts';
 import { countsTwice, useBatchDoubt } from './batch-doubts.ts';
-import { removeFiles, useDrop } from './dropped-files.ts';
+import { recogniseWaitingFiles, removeFiles, useDrop } from './dropped-files.ts';
 import { FileChoice, FilePreview, JumpsToFiles } from './file-rows.tsx';
 import { ResultQuestions, withoutSharedQuestions } from './result-questions.tsx';
 import { useFoldedFiles } from './use-folded-files.ts';
@@ -38,6 +41,18 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
     files.length,
   );
   const isChanging = useIsMutating() > 0;
+  const cache = useQueryClient();
+  const answering = useMutation({
+    mutationFn: async (answered: readonly Import[]) => {
+      const codes = answered.flatMap(({ id, kind }) =>
+        kind === 'results' ? Object.keys(readDrafts('answers', id)) : [],
+      );
+      await checkOpenFiles(answered, {});
+      // The meaning of a bank's words may tell to which batch a waiting file belongs.
+      if (!codes.every(isAboutHold)) recogniseWaitingFiles();
+    },
+    onSettled: () => cache.invalidateQueries(),
+  });
   const working =
     files.filter(({ isBusy }) => isBusy).length +
     queries.filter(
@@ -132,6 +147,12 @@ export function FileList({ kinds }: { kinds: ImportKinds }) {
           isBusy={working > 0 || isChanging}
         />
       )}
+      <UnsentAnswers
+        files={previews.map(({ one }) => one)}
+        mayCheck={run === null && working === 0 && !isChanging}
+        check={answering}
+        apply={answering.mutate}
+      />
       <Card size="small">
         <Flex vertical gap={10}>
           {run !== null ? (

@@ -11,11 +11,10 @@ import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole, useIsOnlyCashier } from '../../use-has-role.ts';
-import { useHasUnsentAnswers } from '../drafts.ts';
 import { HandedOverNotice, useMayPrepare } from '../handed-over.tsx';
 import { OutlookLines } from '../outlook.tsx';
 import { awaitsColumns, hasWork, lacksColumn, STATE_TONES } from '../preview.ts';
-import { OutdatedCheck, UnsentAnswers, WaitingRows } from '../review/notices.tsx';
+import { OutdatedCheck, WaitingRows } from '../review/notices.tsx';
 import { Review } from '../review/review.tsx';
 import { SavedChanges } from '../review/saved-changes.tsx';
 import { Statements } from '../statements.tsx';
@@ -175,7 +174,6 @@ interface PreviewProps extends RowProps {
 export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDoubt }: PreviewProps) => {
   const { drop: words, imports, batches } = useTexts();
   const check = useCheckAgain(one.id);
-  const hasUnsent = useHasUnsentAnswers([one.id]);
   const isOpen = one.startedBy === null;
   const hasRole = useMayPrepare(one, kind);
   const mayCheck = hasRole && isOpen && !isFixed && one.state !== 'CHECKING' && !check.isPending;
@@ -234,7 +232,6 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDo
       {isOpen && !needsColumns ? (
         <>
           <Review one={withoutSharedQuestions(one)} mayCheck={mayCheck} check={check} />
-          <UnsentAnswers one={one} mayCheck={mayCheck} check={check} />
           {isRecognised ? null : <Statements one={one} kind={kind} mayCheck={mayCheck} check={check} />}
           <Warnings one={one} />
           <SavedChanges one={one} kind={kind} />
@@ -247,7 +244,7 @@ export const FilePreview = memo(({ file, one, kind, isFixed, hasEarlier, batchDo
         <Link to={importPath(one.id)}>{words.details}</Link>
       ) : null}
       <HandedOverNotice one={one} kind={kind} />
-      <Refusal error={(hasUnsent ? null : check.error) ?? file.error} />
+      <Refusal error={check.error ?? file.error} />
     </li>
   );
 });

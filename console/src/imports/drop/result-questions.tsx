@@ -5,32 +5,29 @@ import { type ReactNode, useState } from 'react';
 import { UNEXPLAINED_CODE } from '../../../../src/domain/imports/presets.ts';
 import { isAboutWord } from '../../../../src/domain/imports/question.ts';
 import { HOLD_QUESTIONS, isAboutHold } from '../../../../src/domain/payments/results/blamed-account.ts';
-import {
-  type CheckImportData,
-  checkImport,
-  type Import,
-  type ImportKind,
-  showImport,
-} from '../../api/client.ts';
+import type { CheckImportData, Import, ImportKind } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { Refusal } from '../../parts/refusal.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useHasRole } from '../../use-has-role.ts';
+import { changeDrafts, useUnsentAnswers } from '../drafts.ts';
 import { Headings } from '../headings.tsx';
 import { lacksColumn } from '../preview.ts';
 import { QuestionItems } from '../review/question-items.tsx';
+import { checkOpenFiles } from '../use-check-again.ts';
 import { BlamedAccounts, useBlamedRows } from './blamed-accounts.tsx';
 import { recogniseWaitingFiles } from './dropped-files.ts';
 
 /** A statement such as "all rows were paid" is made for one file only, so it cannot be sent from here. */
-type SharedChoices = Pick<NonNullable<CheckImportData['body']>, 'answers' | 'columns'>;
+type SharedChoices = Pick<NonNullable<CheckImportData['body']>, 'columns'>;
 
 interface GroupProps {
   readonly files: readonly Import[];
   readonly isBusy: boolean;
-  readonly send: (files: readonly Import[], body: SharedChoices) => void;
 }
+
+type Send = (files: readonly Import[], body: SharedChoices) => void;
 
 const isAboutLayout = (code: string) => isAboutWord(code) || code === UNEXPLAINED_CODE;
 
@@ -50,23 +47,18 @@ const asking = (files: readonly Import[], code: string) =>
 const layoutOf = ({ bankLayout, partnerOrgId, columns }: Import) =>
   JSON.stringify([bankLayout ?? partnerOrgId, columns.map(({ heading }) => heading)]);
 
-export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'> & { kind: ImportKind }) {
+export function ResultQuestions({ files, kind, isBusy }: GroupProps & { kind: ImportKind }) {
   const { drop: words } = useTexts();
   const mayAssign = useHasRole(kind.role);
   const queries = useQueryClient();
   const check = useMutation({
     mutationFn: async ({ some, body }: { some: readonly Import[]; body: SharedChoices }) => {
-      for (const { id } of some) {
-        // A new check would bring back a file that another person has withdrawn since.
-        const { data: now } = await showImport({ path: { id }, throwOnError: true });
-        if (now.declinedBy === null && now.startedBy === null)
-          await checkImport({ path: { id }, body, throwOnError: true });
-      }
-      if (!Object.keys(body.answers ?? {}).some(isAboutHold)) recogniseWaitingFiles();
+      await checkOpenFiles(some, body);
+      recogniseWaitingFiles();
     },
     onSettled: () => queries.invalidateQueries(),
   });
-  const send: GroupProps['send'] = (some, body) => check.mutate({ some, body });
+  const send: Send = (some, body) => check.mutate({ some, body });
   const layouts = [...new Set(files.map(layoutOf))]
     .map((key) => ({ key, own: files.filter((one) => layoutOf(one) === key) }))
     .filter(({ own }) => mayAssign || own.some(asksAboutLayout));
@@ -80,14 +72,7 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
           <Layout key={key} files={own} kind={kind} isBusy={isBusy} send={send} />
         ))}
         {HOLD_QUESTIONS.map(({ code }) => (
-          <HoldQuestion
-            key={code}
-            code={code}
-            files={asking(files, code)}
-            kind={kind}
-            isBusy={isBusy}
-            send={send}
-          />
+          <HoldQuestion key={code} code={code} files={asking(files, code)} kind={kind} isBusy={isBusy} />
         ))}
       </ul>
       <Refusal error={check.error} />
@@ -95,10 +80,10 @@ export function ResultQuestions({ files, kind, isBusy }: Omit<GroupProps, 'send'
   );
 }
 
-function HoldQuestion({ code, files, kind, isBusy, send }: GroupProps & { code: string; kind: ImportKind }) {
+function HoldQuestion({ code, files, kind, isBusy }: GroupProps & { code: string; kind: ImportKind }) {
   const blamed = useBlamedRows(files, code);
   return files.length === 0 ? null : (
-    <SharedQuestion code={code} files={files} isBusy={isBusy || !blamed.isLoaded} send={send}>
+    <SharedQuestion code={code} files={files} isBusy={isBusy || !blamed.isLoaded}>
       <BlamedAccounts {...blamed} code={code} kind={kind} />
     </SharedQuestion>
   );
@@ -112,7 +97,7 @@ const asksAboutLayout = (one: Import) =>
   lacksColumn(one) || lacksDates(one) || one.questions.some(({ code }) => isAboutLayout(code));
 
 /** The columns and codes of the files that have the same bank and headings. */
-function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }) {
+function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind; send: Send }) {
   const { drop: words } = useTexts();
   const first = files[0]!;
   // A cashier sees the values of unread columns masked, so the choice passes to a clerk (USR-21).
@@ -160,9 +145,9 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
         ) : null}
       </li>
       {[...codes].map((code) => (
-        <SharedQuestion key={code} code={code} files={asking(files, code)} isBusy={isBusy} send={send} />
+        <SharedQuestion key={code} code={code} files={asking(files, code)} isBusy={isBusy} />
       ))}
-      {unexplained.length === 0 ? null : <SharedItems files={unexplained} isBusy={isBusy} send={send} />}
+      {unexplained.length === 0 ? null : <SharedItems files={unexplained} isBusy={isBusy} />}
     </>
   );
 }
@@ -170,7 +155,7 @@ function Layout({ files, kind, isBusy, send }: GroupProps & { kind: ImportKind }
 const unexplainedOf = ({ questions }: Import) => questions.find(({ code }) => code === UNEXPLAINED_CODE)!;
 
 /** The unread columns and values of the files, each listed once (IMP-73). */
-function SharedItems({ files, isBusy, send }: GroupProps) {
+function SharedItems({ files, isBusy }: GroupProps) {
   const { imports } = useTexts();
   const asked = files.map(unexplainedOf);
   const question = asked.find(({ answer }) => answer === null) ?? asked[0]!;
@@ -190,13 +175,7 @@ function SharedItems({ files, isBusy, send }: GroupProps) {
         <strong>{question.text}</strong>{' '}
         {question.answer === null ? <StateTag tone="warn">{imports.toAnswer}</StateTag> : null}
       </span>
-      <QuestionItems
-        one={files[0]!}
-        question={{ ...question, items }}
-        mayCheck={!isBusy}
-        check={{ mutate: (body) => send(files, body) }}
-        sendsAtOnce
-      />
+      <QuestionItems files={files} question={{ ...question, items }} mayCheck={!isBusy} />
     </li>
   );
 }
@@ -206,12 +185,15 @@ function SharedQuestion({
   code,
   files,
   isBusy,
-  send,
   children,
 }: GroupProps & { code: string; children?: ReactNode }) {
   const { drop: words, imports } = useTexts();
   const formats = useFormats();
-  const asked = files.flatMap(({ questions }) => questions.filter((question) => question.code === code));
+  const drafts = useUnsentAnswers(files);
+  const asked = files.map(({ questions }, at) => {
+    const question = questions.find((one) => one.code === code)!;
+    return { ...question, answer: drafts[at]![code] ?? question.answer };
+  });
   const { text, options, answer } = asked[0]!;
   const answers = new Set(asked.map((question) => question.answer));
   const rows = asked.reduce((sum, question) => sum + (question.rows ?? 0), 0);
@@ -237,7 +219,9 @@ function SharedQuestion({
         options={options}
         value={answers.size === 1 ? answer : null}
         disabled={isBusy}
-        onChange={({ target }) => send(files, { answers: { [code]: target.value } })}
+        onChange={({ target }) => {
+          for (const { id } of files) changeDrafts('answers', id, { [code]: target.value });
+        }}
       />
     </li>
   );

@@ -13,7 +13,7 @@ import { Amount } from '../../parts/amount.tsx';
 import { RecordTable } from '../../parts/record-table.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { changeDrafts, useDrafts } from '../drafts.ts';
+import { changeDrafts, useUnsentAnswers } from '../drafts.ts';
 import { awaitsAnswers, type groupsOf } from '../preview.ts';
 import { AnswerField } from './answer-field.tsx';
 import { topicOf } from './topics.ts';
@@ -37,7 +37,7 @@ export function DifferenceGroup({
 }: GroupProps & { isUnfolded: boolean; unfold(): void }) {
   const { review: words } = useTexts();
   const formats = useFormats();
-  const answer = useDrafts('answers', one.id)[group.code] ?? group.answer;
+  const answer = useUnsentAnswers([one])[0]![group.code] ?? group.answer;
   const asked = group.count - group.remembered;
   const isLong = group.count > UNFOLDED_ROWS_MAX && !group.isRowByRow && topicOf(group) !== 'owners';
   const isAsked = group.unanswered > 0 && awaitsAnswers(one);
@@ -146,8 +146,7 @@ function Roof({ row: { platformStationId, stationNo, householdName, rowNo } }: {
 
 function RowAnswer({ one, group, mayCheck, row }: GroupProps & { row: ImportDifference }) {
   const { review: words } = useTexts();
-  const unsent = useDrafts('answers', one.id);
-  const drafts = one.startedBy === null ? unsent : {};
+  const drafts = useUnsentAnswers([one])[0]!;
   const own = drafts[row.code] ?? (row.hasOwnAnswer ? row.answer : null);
   const ofGroup = drafts[group.code] ?? (row.hasOwnAnswer ? group.answer : row.answer);
   return (

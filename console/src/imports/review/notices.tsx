@@ -10,7 +10,7 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { ConfirmButton } from '../../parts/confirm-button.tsx';
 import { Refusal } from '../../parts/refusal.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { changeDrafts, useDrafts } from '../drafts.ts';
+import { changeDrafts, useUnsentAnswers } from '../drafts.ts';
 import { removeFiles } from '../drop/dropped-files.ts';
 import type { QuestionsProps } from '../questions.tsx';
 
@@ -25,18 +25,30 @@ export function OutdatedCheck({ one, mayCheck, check }: QuestionsProps) {
   return <Alert type="warning" showIcon title={words.outdated} action={button} />;
 }
 
-export function UnsentAnswers({ one, mayCheck, check }: QuestionsProps) {
+interface UnsentProps {
+  readonly files: readonly Import[];
+  readonly mayCheck: boolean;
+  readonly check: { readonly isPending: boolean; readonly error: unknown };
+  /** Has these files checked with their answers. */
+  readonly apply: (answered: readonly Import[]) => void;
+}
+
+export function UnsentAnswers({ files, mayCheck, check, apply }: UnsentProps) {
   const { review: words } = useTexts();
   const formats = useFormats();
-  const count = Object.keys(useDrafts('answers', one.id)).length;
-  if (count === 0 || one.startedBy !== null) return null;
+  const codes = useUnsentAnswers(files).map(Object.keys);
+  const answered = files.filter((_, at) => codes[at]!.length > 0);
+  if (answered.length === 0) return null;
+  const discard = () => {
+    for (const { id } of answered) changeDrafts('answers', id, null);
+  };
   return (
     <Flex className="unsent-answers" gap={8} align="center" wrap>
-      <span role="status">{words.unsent(formats.count(count))}</span>
-      <Button type="primary" disabled={!mayCheck} onClick={() => check.mutate({})}>
+      <span role="status">{words.unsent(formats.count(new Set(codes.flat()).size))}</span>
+      <Button type="primary" disabled={!mayCheck} loading={check.isPending} onClick={() => apply(answered)}>
         {words.apply}
       </Button>
-      <Button disabled={check.isPending} onClick={() => changeDrafts('answers', one.id, null)}>
+      <Button disabled={check.isPending} onClick={discard}>
         {words.discard}
       </Button>
       <Refusal error={check.error} />

@@ -6,15 +6,13 @@ import type { Import } from '../../api/client.ts';
 import { useFormats } from '../../formats.ts';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
-import { changeDrafts, useDrafts } from '../drafts.ts';
+import { changeDrafts, useUnsentAnswers } from '../drafts.ts';
 
 interface Props {
-  readonly one: Import;
+  /** The files that ask the question. Each of them gets the answers. */
+  readonly files: readonly Import[];
   readonly question: Import['questions'][number];
   readonly mayCheck: boolean;
-  readonly check: { mutate(body: { answers: Record<string, string> }): void };
-  /** For the items of several files, whose answers are not collected first. */
-  readonly sendsAtOnce?: boolean;
 }
 
 type Item = NonNullable<Props['question']['items']>[number];
@@ -29,16 +27,10 @@ const householdsOf = ({ households }: Item): string =>
     .map(({ stationNo, householdName }) => [stationNo, householdName].filter(Boolean).join(' '))
     .join(', ');
 
-export function QuestionItems({
-  one,
-  question: { code, text, options, items = [] },
-  mayCheck,
-  check,
-  sendsAtOnce = false,
-}: Props) {
+export function QuestionItems({ files, question: { code, text, options, items = [] }, mayCheck }: Props) {
   const { review: words, openQuestions } = useTexts();
   const formats = useFormats();
-  const drafts = useDrafts('answers', one.id);
+  const drafts = useUnsentAnswers(files)[0]!;
   const [showsAll, setShowsAll] = useState(false);
   const shown = items
     .filter(({ isRemembered }) => showsAll || !isRemembered)
@@ -50,10 +42,12 @@ export function QuestionItems({
     options.filter(({ value }) => some.every((item) => item.options.includes(value)));
   const answers = new Set(mild.map(answerOf));
   // Each item is named, so that the answer covers no value that a later check finds.
-  const answerAll = (some: readonly Item[], value: string) =>
-    check.mutate({
-      answers: Object.fromEntries(some.flatMap((item) => (item.code === null ? [] : [[item.code, value]]))),
-    });
+  const answerAll = (some: readonly Item[], value: string) => {
+    const given = Object.fromEntries(
+      some.flatMap((item) => (item.code === null ? [] : [[item.code, value]])),
+    );
+    for (const { id } of files) changeDrafts('answers', id, given);
+  };
   return (
     <>
       {mild.length < 2 ? null : (
@@ -64,7 +58,7 @@ export function QuestionItems({
               : openQuestions.allMild(formats.count(mild.length))}
           </span>
           <Radio.Group
-            name={`${one.id} ${code}`}
+            name={`${files[0]!.id} ${code}`}
             aria-label={text}
             options={optionsOf(mild)}
             value={answers.size === 1 ? [...answers][0] : null}
@@ -95,16 +89,12 @@ export function QuestionItems({
               <span className="soft">{words.onlyClerks}</span>
             ) : (
               <Radio.Group
-                name={`${one.id} ${item.code}`}
+                name={`${files[0]!.id} ${item.code}`}
                 aria-label={[householdsOf(item), item.heading, item.value].filter(Boolean).join(' ')}
                 options={optionsOf([item])}
                 value={answerOf(item)}
                 disabled={!mayCheck}
-                onChange={({ target }) =>
-                  sendsAtOnce || shown.length === 1
-                    ? answerAll([item], target.value)
-                    : changeDrafts('answers', one.id, { [item.code!]: target.value })
-                }
+                onChange={({ target }) => answerAll([item], target.value)}
               />
             )}
           </li>
