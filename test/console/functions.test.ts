@@ -2,7 +2,6 @@
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import dayjs from 'dayjs';
-import { createElement } from 'react';
 import { listPath } from '../../src/domain/overview/today.ts';
 
 /** The console is compiled with other settings than the tests, so its modules are loaded by a computed path. */
@@ -65,6 +64,8 @@ describe('console: waiting', () => {
 
   it('CON-71 a row counts as changed if any element, value or callback in it differs', async () => {
     const { drawsTheSame } = await load('parts/draws-the-same');
+    // React's types would change those of the browser's elements in all tests.
+    const { createElement } = await import('react' as string);
     const onClick = () => {};
     const cell = (props = {}, type = 'b', text = '1.00') =>
       createElement('div', null, createElement(type, { onClick, style: { top: 0 }, ...props }, text), null);
