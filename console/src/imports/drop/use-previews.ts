@@ -4,6 +4,7 @@ import { useQueries } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { turnOf } from '../../../../src/domain/imports/recognition.ts';
 import { type Import, type ImportKind, showImportOptions } from '../../api/client.ts';
+import type { Polled } from '../../api/poll.ts';
 import { useMe } from '../../use-has-role.ts';
 import { waitsForClerk } from '../handed-over.tsx';
 import { hasOpenDifferences, hasWork, isWhollyRefused, refreshOf } from '../preview.ts';
@@ -20,7 +21,8 @@ export function usePreviews(files: readonly DroppedFile[], kinds: readonly Impor
   const queries = useQueries({
     queries: uploaded.map(({ importId }) => ({
       ...showImportOptions({ path: { id: importId! } }),
-      refetchInterval: refreshOf,
+      // While the files are applied, that loop reads each import itself.
+      refetchInterval: (polled: Polled<Import>) => readDrop().run === null && refreshOf(polled),
     })),
   });
   const previews = uploaded
