@@ -1,5 +1,5 @@
 /** Formats numbers, money, months and times in the user's language. Amounts are decimal texts and never floats. */
-import { monthRangeText } from '../../src/domain/month.ts';
+import { monthRangeText, shanghaiMonth } from '../../src/domain/month.ts';
 import { TIME_ZONE } from './shanghai-time.ts';
 import { type Language, LOCALES, useLanguage } from './texts/language.ts';
 
@@ -17,6 +17,7 @@ export interface Formats {
   /** 9月, Sept */
   shortMonth(month: string): string;
   day(instant: string): string;
+  /** With its year, unless that is the current one. */
   time(instant: string): string;
 }
 
@@ -51,14 +52,17 @@ export function formatsFor(locale: string): Formats {
     day: 'numeric',
     timeZone: TIME_ZONE,
   });
-  const time = new Intl.DateTimeFormat(locale, {
+  const timeParts = {
     month: 'short',
     day: 'numeric',
     hour: '2-digit',
     minute: '2-digit',
     hour12: false,
     timeZone: TIME_ZONE,
-  });
+  } as const;
+  const time = new Intl.DateTimeFormat(locale, timeParts);
+  const timeWithYear = new Intl.DateTimeFormat(locale, { ...timeParts, year: 'numeric' });
+  const yearOf = (epochMs: number) => shanghaiMonth(epochMs).slice(0, 4);
   const language = locale === LOCALES.zh ? 'zh' : 'en';
   const monthText = (text: string) => month.format(new Date(`${text}-01T00:00:00Z`));
   return {
@@ -71,6 +75,7 @@ export function formatsFor(locale: string): Formats {
     months: (all) => monthRangeText(monthText(all[0]!), monthText(all.at(-1)!))[language],
     shortMonth: (text) => shortMonth.format(new Date(`${text}-01T00:00:00Z`)),
     day: (instant) => day.format(new Date(instant)),
-    time: (instant) => time.format(new Date(instant)),
+    time: (instant) =>
+      (yearOf(Date.parse(instant)) === yearOf(Date.now()) ? time : timeWithYear).format(new Date(instant)),
   };
 }

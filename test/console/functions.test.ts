@@ -95,6 +95,9 @@ describe('console: who acts next', () => {
 });
 
 describe('console: time in Shanghai', () => {
+  beforeEach(() => mock.timers.enable({ apis: ['Date'], now: Date.parse(NEW_YEAR) }));
+  afterEach(() => mock.timers.reset());
+
   it('CON-12 days and times are shown as in Shanghai', async () => {
     const { day, time, month } = (await load('formats')).formatsFor('zh-CN');
     expect([day(NEW_YEAR), time(NEW_YEAR), month('2027-01')]).to.deep.equal([
@@ -106,18 +109,13 @@ describe('console: time in Shanghai', () => {
 
   it('CON-7 CON-12 a month without a year is the latest such month that has begun in Shanghai', async () => {
     const { findMonth } = await load('find-month');
-    mock.timers.enable({ apis: ['Date'], now: Date.parse(NEW_YEAR) });
-    try {
-      expect(['1月', '2月的租金', '12月', '2024年09月', '租金'].map(findMonth)).to.deep.equal([
-        '2027-01',
-        '2026-02',
-        '2026-12',
-        '2024-09',
-        undefined,
-      ]);
-    } finally {
-      mock.timers.reset();
-    }
+    expect(['1月', '2月的租金', '12月', '2024年09月', '租金'].map(findMonth)).to.deep.equal([
+      '2027-01',
+      '2026-02',
+      '2026-12',
+      '2024-09',
+      undefined,
+    ]);
   });
 
   it('CON-12 the time in a picker is read as time in Shanghai', async () => {
@@ -136,7 +134,7 @@ describe('console: time in Shanghai', () => {
         const lastMinute = '2026-12-31T15:59:00.000Z';
         expect([day(lastMinute), time(lastMinute), month('2027-01')], zone).to.deep.equal([
           '2026年12月31日',
-          '12月31日 23:59',
+          '2026年12月31日 23:59',
           '2027年1月',
         ]);
         expect(instantOf(dayjs('2027-01-01 00:30')), zone).to.equal(NEW_YEAR);
