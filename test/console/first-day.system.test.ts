@@ -72,11 +72,8 @@ describe('console: the first day with a company’s own ledger', function () {
     await terms.getByRole('radio', { name: '季初支付上季度' }).click();
     await button(clerk, '新建这些合作方').click();
     await sees(clerk, '确认后将导入');
-    const preset = await clerk.getByLabel('首个出账账期').inputValue();
     await type(clerk.getByLabel('首个出账账期'), month);
     await clerk.keyboard.press('Enter');
-    // In the first month of a quarter, this month is the preset.
-    if (preset !== month) await applyAnswers(clerk);
     await sees(clerk, `${month} 在一个付款期的中间`);
     await clerk.getByRole('radio', { name: '整期都未付' }).click();
     await applyAnswers(clerk);

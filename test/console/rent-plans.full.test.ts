@@ -157,7 +157,6 @@ describe('console: rent plans', () => {
     await page.getByRole('columnheader', { name: '每块单价' }).waitFor();
     await page.getByLabel('首个出账账期').fill('2025-01');
     await page.keyboard.press('Enter');
-    await applyAnswers(page);
     await sees(/2025-01 至/);
     await expectAccessible();
     expect(await page.getByText('之前已经导入过').count()).to.equal(0);

@@ -5,9 +5,6 @@ import type { Import } from '../api/client.ts';
 type Drafts = Readonly<Record<string, string>>;
 type Topic = 'answers' | 'partners';
 
-/** The month in which the books begin is drafted like an answer, under this name. */
-export const FIRST_MONTH = 'billFromMonth';
-
 const listeners = new Set<() => void>();
 const keyOf = (topic: Topic, importId: string) => `rooftally.${topic}.${importId}`;
 

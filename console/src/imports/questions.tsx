@@ -7,7 +7,7 @@ import { UnknownPartners } from '../partners/unknown-partners.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { MonthInput } from '../stations/month-fields.tsx';
 import { useTexts } from '../texts/language.ts';
-import { changeDrafts, FIRST_MONTH, useUnsentAnswers } from './drafts.ts';
+import { changeDrafts, useUnsentAnswers } from './drafts.ts';
 import { awaitsAnswers, plainQuestionsOf } from './preview.ts';
 import { QuestionItems } from './review/question-items.tsx';
 import { byUrgency, topicOf } from './review/topics.ts';
@@ -85,8 +85,7 @@ export function Question({
   );
 }
 
-export function FirstMonth({ one, mayCheck }: QuestionsProps) {
-  const month = useUnsentAnswers([one])[0]![FIRST_MONTH] ?? one.billFromMonth;
+export function FirstMonth({ one, mayCheck, check }: QuestionsProps) {
   const { imports: words } = useTexts();
   return (
     <li className="question">
@@ -96,8 +95,8 @@ export function FirstMonth({ one, mayCheck }: QuestionsProps) {
         label={words.firstMonth}
         allowClear={false}
         disabled={!mayCheck}
-        value={month}
-        onChange={(chosen) => changeDrafts('answers', one.id, { [FIRST_MONTH]: chosen! })}
+        value={one.billFromMonth}
+        onChange={(month) => check.mutate({ billFromMonth: month! })}
       />
     </li>
   );

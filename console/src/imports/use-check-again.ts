@@ -9,7 +9,7 @@ import {
   showImportOptions,
 } from '../api/client.ts';
 import { queryClient } from '../api/query-client.ts';
-import { FIRST_MONTH, forgetSentAnswers, readDrafts } from './drafts.ts';
+import { forgetSentAnswers, readDrafts } from './drafts.ts';
 
 type Choices = CheckImportData['body'];
 
@@ -35,9 +35,7 @@ export async function checkOpenFiles(files: readonly Import[], given: Choices): 
 
 async function checkWithAnswers(id: string, given: Choices): Promise<void> {
   const sent = readDrafts('answers', id);
-  const { [FIRST_MONTH]: billFromMonth, ...answers } = sent;
-  const body = { ...given, answers, ...(billFromMonth && { billFromMonth }) };
-  await checkImport({ path: { id }, body, throwOnError: true });
+  await checkImport({ path: { id }, body: { ...given, answers: sent }, throwOnError: true });
   // The drafts stay until the page has the new check. Otherwise it would show the former answers for a moment.
   await queryClient.invalidateQueries({ queryKey: showImportOptions({ path: { id } }).queryKey });
   forgetSentAnswers(id, sent);
