@@ -85,7 +85,7 @@ describe('console: questions of an import', () => {
       expect(browserErrors).to.deep.equal([]);
     });
 
-  it('CON-73 USR-8 a typed company is created without a click, and the audit log shows the year', async () => {
+  it('CON-74 USR-8 a typed company is created without a click, and the audit log shows the year', async () => {
     const { page, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
     await open('/households');
     await page.getByRole('button', { name: '新建电站' }).click();

@@ -11,6 +11,7 @@ import { Alert, Card, Segmented, Tabs } from 'antd';
 import { useLocation, useNavigate, useParams } from 'react-router';
 import { isBillMonth } from '../../../src/domain/month.ts';
 import { type Roof, type StationMonths, showRoofOptions, showStationMonthsOptions } from '../api/client.ts';
+import { pollIf } from '../api/poll.ts';
 import { RetryAllButton } from '../bulk/bulk-buttons.tsx';
 import { useFilters } from '../filters.ts';
 import { EventNotices } from '../household-events/event-notices.tsx';
@@ -56,7 +57,8 @@ export function StationPage() {
     ...showStationMonthsOptions({ path: { stationId }, query: listFilters }),
     // The page stays while other months are loaded, so that the button keeps the focus.
     placeholderData: (shown) => (shown?.station.stationId === stationId ? shown : undefined),
-    refetchInterval: ({ state }) => state.data?.isRecalculating === true && WHILE_RECALCULATING_REFRESH_MS,
+    refetchInterval: (polled) =>
+      pollIf(polled, polled.state.data?.isRecalculating, WHILE_RECALCULATING_REFRESH_MS),
   });
   const station = query.data?.station;
   const hasFailed = query.data?.months.some(({ outcome }) => RETRIABLE.includes(outcome.code)) ?? false;

@@ -1,5 +1,5 @@
 /**
- * A `Select` that does not drop a typed text when the user leaves it (CON-73). If the text is the name of exactly one
+ * A `Select` that does not drop a typed text when the user leaves it (CON-74). If the text is the name of exactly one
  * option, that option is chosen. Any other text stays, is marked, and keeps its form from being sent.
  */
 import { Select, type SelectProps, Typography } from 'antd';

@@ -107,7 +107,7 @@ describe('payment: the scope of a selection in the console', () => {
     await context.close();
   });
 
-  it('CON-73 a typed company is chosen without a click, and a part of a name stops the form', async function () {
+  it('CON-74 a typed company is chosen without a click, and a part of a name stops the form', async function () {
     this.timeout(TEST_TIMEOUT_MS);
     const { page, open, context, browserErrors } = await world.visit({ locale: 'zh-CN' });
     await open(`/pay?partnerOrgId=${partnerOrgId}`);

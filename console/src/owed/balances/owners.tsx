@@ -30,7 +30,7 @@ export function useOwners(filters: OwnerFilters) {
     // The server checks the values of the address.
     ...listOwnerBalancesInfiniteOptions({ query: filters as object }),
     ...PAGED,
-    refetchInterval: ({ state }) => (state.data?.pages[0]?.isBehind ? REFRESH_MS : false),
+    refetchInterval: (polled) => pollIf(polled, polled.state.data?.pages[0]?.isBehind, REFRESH_MS),
   });
 }
 
