@@ -159,7 +159,7 @@ describe('the rounding of a period', () => {
     return assertPromise('pushes and payments', trial, ({ price, firstMonth, steps }) => {
       const plan = [yearly(price, `${firstMonth}-01`)];
       let months = monthsOf(plan, firstMonth, same(24));
-      const kinds = [];
+      const kinds: (string | false)[] = [];
       for (const { at, fen, pays } of steps) {
         months = months.with(at, { ...months[at]!, theirs: plusFen(months[at]!.ours, fen) });
         const rounded = findRoundedMonths(plan, months);
