@@ -50,7 +50,8 @@ function stageLines({ stages }: ClusterStatus): string[] {
     en: 'stage,waiting,delayed,running,failed,stopped',
     zh: '处理阶段,等待,延后,运行中,失败,已停止',
   });
-  const rows = stages.map(({ stage, due, later, running, failed, stopped }) =>
+  // A server of 0.7.0 does not count stopped tasks.
+  const rows = stages.map(({ stage, due, later, running, failed, stopped = '-' }) =>
     [stage, due, later, running, failed, stopped].map(String),
   );
   return table(head.split(','), rows);
