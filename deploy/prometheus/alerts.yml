@@ -38,8 +38,8 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "MySQL answers, but has refused statements of the stage {{ $labels.stage }} for {{ $value | humanizeDuration }}"
-          summary_zh: "MySQL 可连接，但已拒绝 {{ $labels.stage }} 阶段的处理 {{ $value | humanizeDuration }}"
+          summary: "MySQL answers, but has refused statements of the stage {{ $labels.stage }} for {{ $value | humanizeDuration }}, or a worker's temporary folder is full"
+          summary_zh: "MySQL 可连接，但已拒绝 {{ $labels.stage }} 阶段的处理 {{ $value | humanizeDuration }}，或工作进程的临时目录已满"
           runbook: docs/operations/runbooks/database-refuses-work.md
 
       - alert: RooftallyDatabasePoolFull
