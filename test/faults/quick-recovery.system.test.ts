@@ -289,8 +289,10 @@ describe('recovery without waiting for leases', function () {
       await eventually('the lock is on a new connection', hasMoved, soon);
       for (const address of [system.url, ...processes.map((one) => one.address)])
         await eventually(`${address} is ready`, async () => (await fetch(`${address}/readyz`)).ok, soon);
-      const { key } = roofs.partner;
-      expect((await untilDone(system.url, key, await pushAll(), soon.deadlineMs)).state).to.equal('COMPLETE');
+      // A request that still meets a silent connection gets 503, and is sent again.
+      const pushId = await eventually('a push is accepted', () => pushAll().catch(() => null), soon);
+      const ask = () => untilDone(system.url, roofs.partner.key, pushId, soon.deadlineMs).catch(() => null);
+      expect((await eventually('a scheduler has completed it', ask, soon)).state).to.equal('COMPLETE');
     });
 
     it('ENG-24 ENG-25 the primary is switched during a push: work, reads and locks follow it', async () => {
