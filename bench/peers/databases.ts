@@ -44,10 +44,15 @@ export async function createPostgresDatabase(
 }
 
 function connectPostgres(connectionString: string, cleanups: AsyncDisposableStack): Database {
+  const pool = openPostgresPool(connectionString, cleanups);
+  return async (text) => (await pool.query(text)).rows;
+}
+
+export function openPostgresPool(connectionString: string, cleanups: AsyncDisposableStack): PostgresPool {
   const { Pool } = loadPackage<{ Pool: new (options: object) => PostgresPool }>('pg');
   const pool = new Pool({ connectionString, max: POOL_MAX, idleTimeoutMillis: 0 });
   // The pool replaces an idle connection that breaks. A statement reports its own error.
   pool.on('error', () => {});
   cleanups.defer(() => pool.end());
-  return async (text) => (await pool.query(text)).rows;
+  return pool;
 }

@@ -12,7 +12,7 @@ import {
   queueOf,
   tenantsUpTo,
 } from './contender.ts';
-import { connect } from './databases.ts';
+import { connect, openPostgresPool } from './databases.ts';
 import { loadPackage } from './packages.ts';
 
 const BATCHING = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
@@ -39,7 +39,9 @@ export const graphileWorker: Contender = {
 
   async openProducer(addresses, cleanups) {
     const database = connect(addresses, 'postgres', cleanups);
-    const jobs = await load().makeWorkerUtils(optionsOf(addresses, {}));
+    // Its own pool would still be closing, without a handler for errors, when the database is dropped.
+    const pgPool = openPostgresPool(addresses.postgresUrl!, cleanups);
+    const jobs = await load().makeWorkerUtils({ logger: makeLogger(), pgPool });
     cleanups.defer(() => jobs.release());
     await jobs.migrate();
     return {
@@ -70,9 +72,12 @@ export const graphileWorker: Contender = {
 };
 
 function optionsOf({ postgresUrl }: Addresses, settings: object) {
-  // The default logger prints a line for each job.
-  const logger = new (load().Logger)(() => (level, message) => {
+  return { logger: makeLogger(), preset: { worker: { connectionString: postgresUrl, ...settings } } };
+}
+
+/** The default logger prints a line for each job. */
+function makeLogger(): object {
+  return new (load().Logger)(() => (level, message) => {
     if (level === 'error') console.error(message);
   });
-  return { logger, preset: { worker: { connectionString: postgresUrl, ...settings } } };
 }
