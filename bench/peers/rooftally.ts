@@ -33,7 +33,7 @@ export const rooftally: Contender = {
   name: 'Rooftally',
   database: 'mysql',
   isTransactional: true,
-  defaultRecovery: 'a presence lock, otherwise a lease of 30 s',
+  defaultRecovery: 'a presence lock, freed by a death or 4 s of silence',
 
   async openProducer(addresses, cleanups) {
     const config = configOf(addresses);
