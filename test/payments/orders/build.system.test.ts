@@ -521,7 +521,6 @@ describe('payment: build', () => {
       await makeTasks(store, codes, { stage: 'account-shard', partner_org_id: partnerOrgId });
       const withWork = await countReads();
       await changeTasks(store, { partnerOrgId, stage: 'account-shard' }, { status: TaskStatus.SUCCESS });
-      console.log(withoutWork, withWork);
       expect(withWork - withoutWork).to.be.below(30 * codes.length);
     });
 
