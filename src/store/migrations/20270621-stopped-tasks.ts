@@ -10,8 +10,7 @@ export class Migration20270621StoppedTasks extends OnlineMigration {
   override async up(): Promise<void> {
     // The column almost never changes, so a new task only appends an entry, and no change of its status moves it.
     await this.addIndex('fi_async_task', 'idx_task_stopped', 'activation');
-    this.addSql(`insert into data_conversion (name) select 'end-failed-submits' from fi_async_task
-      where failed = 1 and stage = 'payment-submit'
-        and not exists (select 1 from data_conversion where name = 'end-failed-submits') limit 1`);
+    this.addSql(`insert into data_conversion (name) select 'end-failed-submits' from partner
+      where not exists (select 1 from data_conversion where name = 'end-failed-submits') limit 1`);
   }
 }
