@@ -151,13 +151,11 @@ describe('lock release: no other effects', () => {
       expect(
         await listTasks(store, { partnerOrgId, stage: 'account-shard', status: TaskStatus.PENDING }),
       ).to.have.length(1);
-      await submitAll(world, { partnerOrgId, months: [monthOf(8)] });
-      await world.turn('payment-submit', partnerOrgId);
+      const refusal = await submitAll(world, { partnerOrgId, months: [monthOf(8)] }).catch(String);
+      expect(refusal, 'selected before the refresh').to.contain('NOTHING_CHOSEN');
       const { items } = (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body;
-      expect(
-        items.map(({ heldBy }) => heldBy),
-        'reserved before the refresh',
-      ).to.deep.equal([null, null]);
+      const august = items.find(({ billYearMonth }) => billYearMonth === monthOf(8));
+      expect(august.obstacles).to.deep.equal(['WORK_UNDER_WAY']);
       await home.drain();
     }
 
