@@ -274,8 +274,8 @@ function Totals({ one }: { one: Import }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
   const { atBank, notReached, leftOut, ...rows } = countRows(one);
-  const refusedAmount = atBank + notReached === 0 ? words.refusedAmount : words.unbookedAmount;
   const unanswered = countUnanswered(one);
+  const refusedAmount = atBank + notReached + unanswered === 0 ? words.refusedAmount : words.unbookedAmount;
   const figures = [
     ...Object.entries({ ...rows, REFUSED: countFaulty(one) }).map(([outcome, count]) => [
       words.outcomes[outcome as keyof Import['rows']],

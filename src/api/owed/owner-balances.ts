@@ -193,7 +193,7 @@ const listBalances = list('GET /owner-balances', {
       column('dueMonth', 'Its due month', '到期月份'),
       'reason',
       column('lastPayment.time', 'Last paid at', '最近付款时间'),
-      amountColumn('lastPayment.amount', 'Last payment', '最近付款金额'),
+      amountColumn('lastPayment.amount', 'Last payment for one bill', '最近付款金额（单张账单）'),
       ...OWED_REASONS.map((reason) =>
         amountColumn(`byReason.${reason}`, OWED_REASON_WORDS[reason].en, OWED_REASON_WORDS[reason].zh),
       ),

@@ -78,8 +78,8 @@ export const LOST_VERIFICATION_WORDS: Words<LostVerification> = {
   PUSHED_AGAIN: { en: 'Verification lost: pushed again', zh: '重新报送后失去核对' },
   BASIS_CHANGED: { en: 'Verification lost: the payment basis changed', zh: '付款依据变更后失去核对' },
   PERIOD_CHANGED: {
-    en: 'Verification lost: the period no longer adds up to the lease’s rent',
-    zh: '整期合计与租约租金不再一致，失去核对',
+    en: 'Verification lost when its period stopped matching the lease',
+    zh: '曾因整期合计与租约租金不一致而失去核对',
   },
   PLATFORM_BILL_CHANGED: { en: 'Verification lost: our bill changed', zh: '我方账单变更后失去核对' },
 };
