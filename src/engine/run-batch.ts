@@ -5,6 +5,7 @@
  *
  * Next: `runRound` in `run-round.ts`.
  */
+import { isStorageUnavailable } from '../errors/errors.ts';
 import { listHeldTasks } from '../store/tasks/held-tasks.ts';
 import { markBusyIfRunning } from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type HeldSlot } from '../store/tasks/slots.ts';
@@ -39,6 +40,7 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
       continue;
     }
     // Rare: the database keeps failing, or the work is paused. The scheduler's scan finds the remaining tasks later.
+    if (isStorageUnavailable(round.failed?.thrown)) turn.engine.turns.standBack(turn.right.stage);
     const isDatabaseFailing = trackDatabaseFaults(turn, round);
     if (isDatabaseFailing || outcome.isPaused) return LEFT_TO_SCAN;
 

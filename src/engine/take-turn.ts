@@ -66,7 +66,7 @@ async function workInSlot(
   slot: SlotKey,
   contended: Contended,
 ): Promise<SlotOutcome> {
-  if (engine.stopping.aborted) return 'NOT_TAKEN';
+  if (engine.stopping.aborted || engine.turns.standsBack(slot.stage)) return 'NOT_TAKEN';
   using _beats = engine.presence?.beat();
   using rescuePass = engine.turns.rescues.openPass(slot.partnerOrgId);
   const taken = await takeSlot(engine, slot, rescuePass);

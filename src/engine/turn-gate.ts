@@ -2,11 +2,14 @@
  * Lets a turn run while its process runs no other turn (ENG-11). A crash counts against all tasks of the process, in
  * every slot and stage. So a task that the next crash would fail needs the whole process for itself.
  */
+import type { StageName } from '../domain/tasks/stage.ts';
 import { monotonicMs } from '../telemetry/clock.ts';
 import { RescueGate } from './rescue-gate.ts';
 
 /** An older turn has long work, such as reading a file. The process must not stand still until it ends. */
 const LONG_TURN_MS = 10_000;
+/** Several times the first pause of a task in an outage, so that another process gets the next attempt. */
+const STAND_BACK_MS = 10_000;
 
 export class TurnGate {
   /** Decides which of the shared turns may run tasks that were in one crash. */
@@ -15,6 +18,16 @@ export class TurnGate {
   readonly #shared = new Map<Promise<void>, number>();
   /** Resolves when the exclusive turn has ended. Null: none runs or waits. */
   #exclusive: Promise<void> | null = null;
+  readonly #standsBackUntilMs = new Map<StageName, number>();
+
+  /** After a fault of this process alone, it leaves the stage to the others for a while (ENG-13). */
+  standBack(stage: StageName): void {
+    this.#standsBackUntilMs.set(stage, monotonicMs() + STAND_BACK_MS);
+  }
+
+  standsBack(stage: StageName): boolean {
+    return monotonicMs() < (this.#standsBackUntilMs.get(stage) ?? 0);
+  }
 
   get hasSharedTurns(): boolean {
     return this.#shared.size > 0;

@@ -17,6 +17,8 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/tasks/task-status.ts';
 import { infrastructureFaultOf } from '../../src/engine/infrastructure-fault.ts';
 import { takeTurn } from '../../src/engine/take-turn.ts';
+import { TurnGate } from '../../src/engine/turn-gate.ts';
+import { storageUnavailable } from '../../src/errors/errors.ts';
 import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/store.ts';
 import { listOutageFigures } from '../../src/store/tasks/task-figures.ts';
@@ -67,6 +69,19 @@ describe('tasks: outages', () => {
   /** Moves the beginning of the outage this far into the past. */
   const backdateOutage = (seconds: number) =>
     changeTasks(store, {}, { outageSince: sql`NOW(3) - INTERVAL ${seconds} SECOND` });
+
+  it('ENG-13 a process whose temporary folder is full leaves the next attempt to another one', async () => {
+    await makeTask(store, 'task');
+    const broken = { ...made.engine, worker: 'broken', turns: new TurnGate() };
+    const full = storageUnavailable(new Error('ENOSPC'));
+    const handler = Object.assign(makeEngine(store).toy, { work: () => Promise.reject(full) });
+    const turnOfBroken = () => takeTurn(broken, handler, slotOf(), { contended: false });
+    await turnOfBroken();
+    await makeAllDue();
+    expect(await turnOfBroken()).to.equal('NOT_TAKEN');
+    await turn();
+    expect(await readTask(store, 'task')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
+  });
 
   const outages: [string, Refusal][] = [
     ['a table that is full', { errno: 1114 }],

@@ -38,8 +38,8 @@ export const operations = (t: Say) => ({
   onHold: t('All payments are on hold', '已全部止付'),
   outage: (count: string) =>
     t(
-      `${count} tasks are waiting for the database or another server to recover`,
-      `${count} 个任务在等待数据库或其他服务恢复`,
+      `${counted(count, 'task')} waiting for the database, another server or a worker’s disk to recover`,
+      `${count} 个任务在等待数据库、其他服务或工作进程的磁盘恢复`,
     ),
   findings: (count: string) => t(`${count} consistency check findings`, `巡检有 ${count} 项发现`),
   stages: t('Stages', '处理阶段'),
@@ -59,7 +59,7 @@ export const operations = (t: Say) => ({
   partners: t('Work by partner', '各合作方的任务'),
   partner: t('Partner', '合作方'),
   noPartner: t('No partner', '不属于合作方'),
-  nothingWaits: t('No task is waiting.', '没有等待处理的任务。'),
+  nothingWaits: t('No task is due or running.', '没有到期或正在运行的任务。'),
   board: t('Task board', '任务看板'),
   audit: t('Audit log', '操作记录'),
   duration: (seconds: number) =>

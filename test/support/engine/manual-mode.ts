@@ -41,6 +41,11 @@ export class ManualGate extends TurnGate {
     this.#store = store;
   }
 
+  /** The test says when a turn runs. */
+  override standsBack(): boolean {
+    return false;
+  }
+
   override async runShared<Outcome>(turn: () => Promise<Outcome>): Promise<Outcome> {
     requireManualMode(this.#store);
     return super.runShared(turn);
