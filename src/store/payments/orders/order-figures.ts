@@ -170,8 +170,10 @@ const OPEN_STATUSES = SESSION_STATUSES.filter((one) => one !== 'PUBLISHED' && on
 /** The session that revises or submits the order now. */
 async function findOpenSession(db: Db, orderId: string): Promise<string | null> {
   const { id } = await db.one(
-    sql`SELECT MAX(${session.id}) ${AS.textOrNull('id')} FROM ${session.by('idx_session_invalidated')}
-         WHERE ${session.targetPaymentOrderId} = ${orderId} AND ${is(session.status, OPEN_STATUSES)} AND ${session.invalidatedFlag} = 0`,
+    sql`SELECT MAX(${session.id}) ${AS.textOrNull('id')} FROM ${order}
+          STRAIGHT_JOIN ${session.by('idx_session_invalidated')} ON ${session.partnerOrgId} = ${order.partnerOrgId}
+         WHERE ${order.id} = ${orderId} AND ${session.targetPaymentOrderId} = ${orderId}
+           AND ${is(session.status, OPEN_STATUSES)} AND ${session.invalidatedFlag} = 0`,
   );
   return id;
 }
