@@ -436,7 +436,7 @@ describe('inspection: a run', () => {
       ...others,
       place: {
         place: Place[name],
-        left_at: placesOf('under way', 'goal').includes(name) ? null : 1,
+        left_at: [...placesOf('under way'), 'CURRENT'].includes(name) ? null : 1,
         ...columns,
       },
     });
