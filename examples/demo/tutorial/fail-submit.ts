@@ -52,7 +52,6 @@ async function setPaymentCycle(
 async function submitAndVoid(scene: Scene, orgCode: string): Promise<void> {
   const { admin } = scene.world;
   const { published, failed } = await submitCompetingOrders(scene, orgCode);
-  await admin.post(`${ADMIN_API}/tasks/${failed.order.taskCode}/cancel`, { reason: 'tutorial' });
   for (const { order } of [published, failed])
     await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/void`, { reason: 'tutorial' });
   const released = await waitFor(
