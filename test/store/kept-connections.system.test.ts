@@ -132,7 +132,9 @@ describe('store: the connections of a running process', () => {
 
   it('ENG-24 reads that reach another server than the writes are noticed', async () => {
     const { store } = database;
-    const splitting = { one: async () => ({ id: 'replica' }), transaction: store.transaction.bind(store) };
+    const splitting = {
+      one: async ({ text }) => ({ id: text.endsWith('FOR UPDATE') ? 'primary' : 'replica' }),
+    };
     expect(await areReadsSentToReplicas(store)).to.equal(false);
     expect(await areReadsSentToReplicas(splitting as never)).to.equal(true);
   });
