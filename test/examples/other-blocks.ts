@@ -103,8 +103,13 @@ export const NOT_RUN: readonly (OtherBlock & { readonly reason: string })[] = [
   },
   {
     page: 'bench/README.md',
-    part: 'npm run bench',
+    part: 'npm run bench -- --history 60',
     reason: 'It needs the whole machine for long. test/growth runs the same month',
+  },
+  {
+    page: 'bench/README.md',
+    part: '--checkout ../rooftally-before',
+    reason: 'It needs a second checkout. test/growth runs the console’s benchmark',
   },
   {
     page: KUBERNETES,

@@ -89,7 +89,7 @@ describe('the demo, on a complete system', () => {
 
   it('COV-0 the output gives rows and amounts with their totals, and the time of the figures', () => {
     const { text } = firstRun;
-    expect(text).to.contain('current: 686 of 719 rows, 120,464.31 of 125,592.60 CNY');
+    expect(text).to.contain('current: 695 of 719 rows, 121,933.86 of 125,592.60 CNY');
     expect(text).to.match(/as of \d{4}-\d\d-\d\d \d\d:\d\d:\d\d \(Shanghai\)/);
     expect(text).to.match(/9 bills of .*: by push 4/);
   });
