@@ -67,10 +67,8 @@ async function listMonths(db: Db, index: Statement, month: Statement): Promise<s
 
 /** The number of station mappings, but at most `limit`. */
 export async function countStationsUpTo(db: Db, limit: number): Promise<number> {
-  const { stations } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('stations')} FROM (SELECT 1 FROM ${mapping} LIMIT ${limit}) some_stations`,
-  );
-  return Number(stations);
+  // A count in SQL would copy the rows into a temporary table, and read them twice.
+  return (await db.many(sql`SELECT 1 ${AS.numeric('one')} FROM ${mapping} LIMIT ${limit}`)).length;
 }
 
 export async function listCountedMonths(db: Db): Promise<CountedMonth[]> {
