@@ -26,8 +26,22 @@ const slot = alias(StageSlot, 'work_slot');
 const workTask = alias(Task, 'work_task');
 
 export function isBeingProcessed(bill: BillColumns): Statement {
-  return sql`((${MAY_HAVE_ROWS_IN_PROGRESS} AND ${hasRowInProgress(bill)}) OR ${isNamedByTask(bill)})`;
+  return sql`(${HAS_WORK} AND ((${MAY_HAVE_ROWS_IN_PROGRESS} AND ${hasRowInProgress(bill)}) OR ${isNamedByTask(bill)}))`;
 }
+
+const STAGES_OF_BILLS = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
+
+/** Without an unfinished task or a hand-over, no bill needs a look-up. */
+const HAS_WORK = sql`(${joined(
+  [
+    ...[TASKS_THAT_ARE.waiting, TASKS_THAT_ARE.failed, TASKS_THAT_ARE.stopped].map(
+      (tasks) => sql`${tasks} AND ${task.stage} IN (${STAGES_OF_BILLS})`,
+    ),
+    sql`${slot.by('idx_slot_holder')} WHERE ${slot.holder} IS NOT NULL AND ${slot.stage} IN (${STAGES_OF_BILLS})`,
+    OPEN_HANDOVERS,
+  ].map((rows) => sql`EXISTS (SELECT 1 FROM ${rows})`),
+  ' OR ',
+)})`;
 
 /** A push whose comparison has failed is complete, but a retry may still change the difference. */
 const MAY_HAVE_ROWS_IN_PROGRESS = sql`(${HAS_OPEN_PUSHES} OR EXISTS (SELECT 1 FROM ${task.by('idx_task_failed')}
