@@ -47,7 +47,9 @@ interface Outcome {
 
 /** Bills that were just sent or verified become due by themselves within moments. */
 function refreshOf(polled: Polled<DuePayment>) {
-  const isWorking = polled.state.data?.leftOut.some(({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED' || obstacle === 'WORK_UNDER_WAY');
+  const isWorking = polled.state.data?.leftOut.some(
+    ({ obstacle }) => obstacle === 'PRE_RENT_NOT_CHECKED' || obstacle === 'WORK_UNDER_WAY',
+  );
   return pollIf(polled, isWorking, PREVIEW_REFRESH_MS);
 }
 
