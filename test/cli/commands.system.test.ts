@@ -249,6 +249,7 @@ describe('the rooftally command', () => {
       'stages',
       'partners',
       'pauses',
+      'paymentsOnHold',
       'workers',
       'upgrade',
     );

@@ -20,7 +20,10 @@ const REPORT: PushReport = {
   pausedSince: null,
   delayedBy: null,
   stationOutcome: 'PARTIAL_SUCCESS',
-  funnel: [{ stage: 'requested', rows: 12_000, amount: '1440000.00', dropped: [], pending: NOTHING() }],
+  funnel: [
+    { stage: 'requested', rows: 12_000, amount: '1440000.00', dropped: [], pending: NOTHING() },
+    { stage: 'snapshotCurrent', rows: 11_988, amount: '1438560.00', dropped: [], pending: NOTHING() },
+  ],
   places: [
     { place: 'STATION_FAILED', rows: 1, amount: '120.00' },
     { place: 'CURRENT', rows: 11_988, amount: '1438560.00' },

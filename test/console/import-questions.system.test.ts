@@ -71,7 +71,9 @@ describe('console: questions of an import', () => {
       await page.getByText('“000731”').waitFor();
       await page.locator('dl.figures', { hasText: unanswered }).waitFor();
       await open('/imports');
-      const cells = page.locator(`tr[data-row-key="${importId}"] td`);
+      const cells = page
+        .locator('tr', { has: page.locator(`a[href$="/imports/${importId}"]`) })
+        .locator('td');
       await cells.getByText(/^1 (行待回答|row not answered)$/).waitFor();
       expect(await cells.nth(-2).textContent()).to.equal('0');
       await open(`/imports/${importId}?outcome=ALL`);

@@ -236,7 +236,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         const losses = ended.map((place) => ({ reason: place, ...shareOf([place]) }));
         expect(dropped, stage).to.have.deep.members(losses);
       }
-      expect(reached).to.deep.equal(['CURRENT']);
+      expect(reached).to.deep.equal(['NO_SNAPSHOT', 'CURRENT']);
     });
 
     it('COV-6 each count matches its list, in rows and in amounts', async () => {

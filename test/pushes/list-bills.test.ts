@@ -286,9 +286,9 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     });
     await move(1, 'SKIPPED', { diff_id, account_task_id: account, snapshot_task_id: snapshot });
     expect((await listTracedRows(store, pushId, ALL_ROWS))[0]).to.deep.include({
-      difference: shown('income-diff'),
-      account: shown('account-shard'),
-      snapshot: shown('bill-snapshot'),
+      difference: { ...shown('income-diff'), isStopped: false },
+      account: { ...shown('account-shard'), isStopped: false },
+      snapshot: { ...shown('bill-snapshot'), isStopped: false },
       accountOutcome: { outcome: 'SKIPPED', errorCode: 'E', errorMessage: 'why', errorValues: null },
     });
   });

@@ -21,6 +21,7 @@ const SMALL_TABLES = [
   'bank_template',
   'console_secret',
   'console_user',
+  'data_conversion',
   'event_callback',
   'final_reason',
   'installation',

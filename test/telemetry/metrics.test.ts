@@ -194,14 +194,14 @@ describe('metrics: figures of the whole installation', () => {
       const now = mock.method(performance, 'now', () => sinceMs + minutes * 60_000);
       return linesOf(metrics, 'tasks').finally(() => now.mock.restore());
     };
-    expect(await linesAfter(9)).to.have.length(3);
+    expect(await linesAfter(9)).to.have.length(4);
     expect(await linesAfter(10.1)).to.deep.equal([]);
   });
 
   it('MON-2 MON-1 while the election cannot be read, the last scheduler exports its last figures, and no other process does', async () => {
     await metrics.registry.metrics();
     for (lead of ['unknown', 'of nobody'] as const)
-      expect(await linesOf(metrics, 'tasks'), lead).to.have.length(3);
+      expect(await linesOf(metrics, 'tasks'), lead).to.have.length(4);
     const other = createMetrics({ readLeadership: async () => 'unknown', onWarning: () => {} });
     other.figures.update({ stages: [stage] });
     expect(await linesOf(other, 'tasks')).to.deep.equal([]);

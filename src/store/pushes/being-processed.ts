@@ -76,12 +76,12 @@ const isWithoutPush = (stage: 'account-shard' | 'income-diff') =>
 /** Those of a verification or a payment, and those of pushes in each of their states. */
 const UNFINISHED_REFRESHES = joined(
   [
-    sql`SELECT ${task.id} task_id FROM ${task.by('idx_task_push')} WHERE ${isWithoutPush('account-shard')}`,
+    sql`SELECT ${task.id} work_task_id FROM ${task.by('idx_task_push')} WHERE ${isWithoutPush('account-shard')}`,
     ...[TASKS_THAT_ARE.waiting, TASKS_THAT_ARE.failed, TASKS_THAT_ARE.stopped].map(
       (tasks) => sql`SELECT ${task.id} FROM ${tasks} AND ${task.stage} = 'account-shard'`,
     ),
-    sql`SELECT held.task_id FROM ${slot.by('idx_slot_holder')}
-      JOIN JSON_TABLE(COALESCE(${slot.taskIds}, '[]'), '$[*]' COLUMNS (task_id BIGINT UNSIGNED PATH '$')) held
+    sql`SELECT held.work_task_id FROM ${slot.by('idx_slot_holder')}
+      JOIN JSON_TABLE(COALESCE(${slot.taskIds}, '[]'), '$[*]' COLUMNS (work_task_id BIGINT UNSIGNED PATH '$')) held
      WHERE ${slot.holder} IS NOT NULL AND ${slot.stage} = 'account-shard'`,
   ],
   ' UNION ',
@@ -91,14 +91,14 @@ const UNFINISHED_REFRESHES = joined(
 const NAMED_MONTHS = sql`
   SELECT ${workTask.partnerOrgId} named_partner, ${difference.stationId} named_station, ${difference.shareMonth} named_month
     FROM (${UNFINISHED_REFRESHES}) refreshes
-    STRAIGHT_JOIN ${workTask.by('PRIMARY')} ON ${workTask.id} = refreshes.task_id AND ${isUnfinished(workTask)}
-    JOIN JSON_TABLE(${workTask.taskData}, '$.differenceFactIds[*]' COLUMNS (diff_id BIGINT UNSIGNED PATH '$')) facts
-    STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = facts.diff_id
+    STRAIGHT_JOIN ${workTask.by('PRIMARY')} ON ${workTask.id} = refreshes.work_task_id AND ${isUnfinished(workTask)}
+    JOIN JSON_TABLE(${workTask.taskData}, '$.differenceFactIds[*]' COLUMNS (fact_id BIGINT UNSIGNED PATH '$')) facts
+    STRAIGHT_JOIN ${difference.by('PRIMARY')} ON ${difference.id} = facts.fact_id
   UNION
-  SELECT ${task.partnerOrgId}, changed.station_id, changed.bill_month COLLATE utf8mb4_bin
+  SELECT ${task.partnerOrgId}, changed.changed_station, changed.bill_month COLLATE utf8mb4_bin
     FROM ${task.by('idx_task_push')}
     JOIN JSON_TABLE(${task.taskData}, '$.requestparams.stations[*]' COLUMNS (
-           station_id BIGINT UNSIGNED PATH '$.platformStationId',
+           changed_station BIGINT UNSIGNED PATH '$.platformStationId',
            NESTED PATH '$.bills[*]' COLUMNS (bill_month CHAR(7) CHARACTER SET utf8mb4 PATH '$.billYearMonth'))) changed
    WHERE ${isWithoutPush('income-diff')}`;
 

@@ -95,9 +95,9 @@ function selectWork(kind: WorkKind, { stages, isLimited = false }: WorkScope): S
 /** Counts in the index, and reads only the first hand-over of each push for its time. */
 function selectHandovers(isLimited: boolean): Statement {
   return sql`SELECT ${HANDOVER_STAGE} work_stage, work_partner, items, ${firstHandover.createTime} work_time
-    FROM (SELECT work_partner, COUNT(*) items, MIN(task_id) first_id
+    FROM (SELECT work_partner, COUNT(*) items, MIN(work_task_id) first_id
             FROM (SELECT ${handover.partnerOrgId} work_partner, ${handover.pushId} work_push,
-                         ${handover.stationTaskId} task_id
+                         ${handover.stationTaskId} work_task_id
                     FROM ${OPEN_HANDOVERS} ${isLimited ? sql`LIMIT ${WAITING_MAX}` : sql``}) handovers
            GROUP BY work_partner, work_push) pushes
     STRAIGHT_JOIN ${firstHandover.by('PRIMARY')} ON ${firstHandover.stationTaskId} = first_id`;
