@@ -48,7 +48,7 @@ export const sidequest: Contender = {
         return machineMs();
       },
       hasOpenTasks: async () =>
-        (await database('SELECT 1 FROM sidequest_jobs WHERE `state` <> 'completed' LIMIT 1')).length > 0,
+        (await database("SELECT 1 FROM sidequest_jobs WHERE state <> 'completed' LIMIT 1")).length > 0,
       removeFinished: async () => void (await database('TRUNCATE sidequest_jobs')),
     };
   },

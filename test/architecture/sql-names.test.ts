@@ -10,7 +10,8 @@ import { entities } from '../../src/store/entities/all.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 /** These define the columns, or read tables that are no entities. */
-const EXEMPT = /^src\/store\/(entities\/|migrations\/|(statement|history-length|row-locks)\.ts)/;
+const EXEMPT =
+  /^src\/store\/(entities\/|migrations\/|(statement|history-length|row-locks)\.ts)|^bench\/peers\/sidequest\.ts$/;
 const PROPERTIES = new Set(entities.flatMap(({ meta }) => Object.keys(meta.properties)));
 
 /** A keyword, a call such as `SUM(`, a comparison, or just `table.column`. */
