@@ -133,7 +133,9 @@ describe('store: the connections of a running process', () => {
   it('ENG-24 reads that reach another server than the writes are noticed', async () => {
     const { store } = database;
     const splitting = {
-      one: async ({ text }) => ({ id: text.endsWith('FOR UPDATE') ? 'primary' : 'replica' }),
+      one: async ({ text }: { text: string }) => ({
+        id: text.endsWith('FOR UPDATE') ? 'primary' : 'replica',
+      }),
     };
     expect(await areReadsSentToReplicas(store)).to.equal(false);
     expect(await areReadsSentToReplicas(splitting as never)).to.equal(true);

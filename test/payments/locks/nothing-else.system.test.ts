@@ -155,7 +155,7 @@ describe('lock release: no other effects', () => {
       expect(refusal, 'selected before the refresh').to.contain('NOTHING_CHOSEN');
       const { items } = (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}`)).body;
       const august = items.find(({ billYearMonth }) => billYearMonth === monthOf(8));
-      expect(august.obstacles).to.deep.equal(['WORK_UNDER_WAY']);
+      expect(august!.obstacles).to.deep.equal(['WORK_UNDER_WAY']);
       await home.drain();
     }
 
