@@ -8,7 +8,7 @@
 import { liveLockKey } from '../../../domain/payments/orders/payment-submit.ts';
 import type { Db } from '../../db.ts';
 import { IncomeDifference } from '../../entities/difference.ts';
-import { PartnerAccount, PartnerBill } from '../../entities/income.ts';
+import { PartnerBill } from '../../entities/income.ts';
 import { BillLock, OrderBill } from '../../entities/payment.ts';
 import { SelectionSessionBill } from '../../entities/selection.ts';
 import { forgetCarriedBooks } from '../../ledger/carried-books.ts';
@@ -32,7 +32,6 @@ import { textInSql } from '../../text-in-sql.ts';
 import { isLive } from '../locks/bill-locks.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
-const account = outerAlias(PartnerAccount, 'a');
 const partnerBill = outerAlias(PartnerBill, 'b');
 const sessionBills = alias(SelectionSessionBill);
 const selected = alias(SelectionSessionBill, 'c');
@@ -71,7 +70,7 @@ export async function listStationsToReserve(
 }
 
 const RESERVABLE_COLUMNS = sql`${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
-  ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo')},
+  ${difference.id.as('diffId')}, ${pick(partnerBill, 'paymentBasis', 'rent', 'preRent', 'ourAmounts', 'raisedTo', 'cutTo')},
   ${partnerBill.deductionAmount.as('deduction')},
   ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
   ${pick(difference, 'preRentCheckResult')}, ${billLock.id.as('lockId')},
@@ -89,7 +88,6 @@ export async function listReservableBills(
        FROM ${selected.by('PRIMARY')}
        LEFT JOIN ${partnerBill.by('PRIMARY')}
          ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
-       LEFT JOIN ${account.by('PRIMARY')} ON ${account.id} = ${partnerBill.customerAccountId}
        LEFT JOIN ${difference.by('uk_income_difference')}
          ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId}
         AND ${difference.stationId} = ${selected.platformStationId}
