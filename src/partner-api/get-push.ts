@@ -30,7 +30,7 @@ export const getPush = show('GET /pushes/{pushId}', {
     const pauses = await listPushPauses(store, partner.partnerOrgId, coverage.places);
     const ofPartner = { pushId: push.pushId, partnerOrgId: partner.partnerOrgId };
     const delayedBy = await findPushDelay(store, ofPartner, awaitedStages(coverage.places));
-    const stoppedSince = coverage.state === 'IN_PROGRESS' ? await findStoppedSince(store, push.pushId) : null;
+    const stoppedSince = await findStoppedSince(store, push.pushId, coverage);
     return { ...coverage, pausedSince: pausedSince(pauses, stoppedSince), delayedBy };
   },
 });

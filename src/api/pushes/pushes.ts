@@ -180,7 +180,7 @@ export const showPush = show('GET /pushes/{pushId}', {
     const amount = moneyText(sumOf(exceptions.map((place) => place.amount)));
     const { idempotencyKey } = push;
     const pauses = await listPushPauses(store, owner.partnerOrgId, coverage.places);
-    const stoppedSince = coverage.state === 'IN_PROGRESS' ? await findStoppedSince(store, push.pushId) : null;
+    const stoppedSince = await findStoppedSince(store, push.pushId, coverage);
     return {
       ...coverage,
       ...owner,

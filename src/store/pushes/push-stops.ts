@@ -8,8 +8,13 @@ import { TASKS_THAT_ARE, task } from '../tasks/unfinished-work.ts';
 
 const rowPlace = alias(PushedRowPlace, 'w');
 
-/** @returns the time of the oldest stop; null without one */
-export async function findStoppedSince(db: Db, pushId: string): Promise<string | null> {
+/** @returns the time of the oldest stop; null without one, and for a push that is complete */
+export async function findStoppedSince(
+  db: Db,
+  pushId: string,
+  { state }: { readonly state: string },
+): Promise<string | null> {
+  if (state !== 'IN_PROGRESS') return null;
   // A snapshot task belongs to no push, because all pushes of its station share it.
   const { since } = await db.one(
     sql`SELECT MIN(${task.updateTime}) ${AS.textOrNull('since')} FROM ${TASKS_THAT_ARE.stopped}
