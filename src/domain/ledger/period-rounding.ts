@@ -11,7 +11,7 @@
  * | 73.33, 93.33 and 83.34 in one quarter  | differences: rounding does not move 10 yuan  |
  */
 import { amount, moneyText, sumOf } from '../money.ts';
-import { addMonths, daysOf } from '../month.ts';
+import { addMonths, daysOf, monthsUpTo } from '../month.ts';
 import { exactRentOfMonths, type PlanRow, rentOfMonth, yearlyRentOf } from '../rent-plans/rent-plan.ts';
 
 const FEN = amount('0.01');
@@ -59,7 +59,7 @@ export function findRoundedMonths(plan: readonly PlanRow[], months: readonly Bil
 function findInExactPeriods(plan: readonly PlanRow[], months: readonly BilledMonth[]): Set<string> {
   const byMonth = new Map(months.map((one) => [one.month, one]));
   const differing = new Set(months.filter(differsSlightly).map(({ month }) => month));
-  const lastMonths = new Set([...differing].flatMap((month) => monthsFrom(month, YEAR)));
+  const lastMonths = new Set([...differing].flatMap((month) => monthsUpTo(addMonths(month, YEAR - 1), YEAR)));
   const rounded = new Set<string>();
   const taken: string[][] = [];
   for (const period of [...lastMonths].sort().flatMap((last) => periodsEndingIn(last, plan))) {
@@ -75,7 +75,7 @@ function findInExactPeriods(plan: readonly PlanRow[], months: readonly BilledMon
 /** Quarters and half-years are those of the calendar. Any twelve months in a row of the lease are a year too. */
 function periodsEndingIn(last: string, plan: readonly PlanRow[]): string[][] {
   return PERIOD_LENGTHS.flatMap((length) => {
-    const period = monthsFrom(addMonths(last, 1 - length), length);
+    const period = monthsUpTo(last, length).reverse();
     const isOfCalendar = Number(last.slice(5)) % length === 0;
     const isLeased = (month: string) => rentOfMonth(plan, month) !== null;
     return isOfCalendar || (length === YEAR && period.every(isLeased)) ? [period] : [];
@@ -131,6 +131,3 @@ export function hasRounding(plan: readonly PlanRow[], { from, to }: MonthRange):
 }
 
 const distanceOf = ({ theirs, ours }: Rents) => amount(theirs).minus(amount(ours)).abs();
-
-const monthsFrom = (first: string, length: number): string[] =>
-  Array.from({ length }, (_, at) => addMonths(first, at));
