@@ -39,8 +39,8 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
       rounds = await planAfterError(turn, round, rest, outcome);
       continue;
     }
-    // Rare: the database keeps failing, or the work is paused. The scheduler's scan finds the remaining tasks later.
     if (isStorageUnavailable(round.failed?.thrown)) turn.engine.turns.standBack(turn.right.stage);
+    // Rare: the database keeps failing, or the work is paused. The scheduler's scan finds the remaining tasks later.
     const isDatabaseFailing = trackDatabaseFaults(turn, round);
     if (isDatabaseFailing || outcome.isPaused) return LEFT_TO_SCAN;
 

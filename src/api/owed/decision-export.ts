@@ -1,4 +1,4 @@
-/** What the lists of decisions and of settlements share, so that an undo never reads as one more decision (OWE-19). */
+/** The field and export columns of decisions and settlements that keep an undo from looking like another decision (OWE-19). */
 import { type Decided, isUndo, signedAmountOf, undoOf } from '../../domain/owed/decision-amounts.ts';
 import type { Language } from '../../domain/text.ts';
 import type { Words } from '../../domain/words.ts';
