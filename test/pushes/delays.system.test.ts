@@ -75,6 +75,11 @@ describe('the delay of a push', () => {
       { code: 'RESUME_TASK', actor: 'OPERATOR' },
       { code: 'WAIT', actor: 'NOBODY' },
     ]);
+    const outcomes = await Array.fromAsync(await readRows(), async ({ stationId }) => {
+      const { months } = await get(`/stations/${stationId}/months?to=${MONTHS[0]}`);
+      return months.find(({ month }) => month === MONTHS[0])!.outcome.code;
+    });
+    expect(outcomes, 'on the households’ pages').to.deep.equal(['PROCESSING_PAUSED', 'PROCESSING']);
     const { stoppedSince } = await get(`/pushes/${pushId}`);
     expect(stoppedSince).to.be.a('string');
     expect((await coverageOf(system.url, partner.key, pushId)).pausedSince).to.equal(stoppedSince);

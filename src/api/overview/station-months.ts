@@ -304,6 +304,7 @@ function factsOf(
     mapped: station.platformStationId !== null,
     failedPayment: ofMonth.failedPayments.find((failure) => failure.isLast) ?? null,
     partnerPaused: station.partnerPaused === 1,
+    isStopped: records.pushes.some((push) => push.billYearMonth === month && push.isStopped),
     bill:
       bill === null
         ? null

@@ -49,6 +49,8 @@ export interface MonthFacts {
   readonly mapped: boolean;
   readonly partnerName: string;
   readonly partnerPaused: boolean;
+  /** A pushed row of the month waits for a stopped task. */
+  readonly isStopped?: boolean;
   readonly pausedStages: readonly StageName[];
   /** The last month that the partner has sent for this station. */
   readonly lastMonth: string | null;
@@ -231,10 +233,13 @@ function outcomeOfLatestPush(facts: MonthFacts): MonthOutcome | null {
   return outcome('REFUSED', actor, { partnerName, at, pushId, reason, ...details });
 }
 
-function outcomeInProgress({ partnerPaused, pausedStages }: MonthFacts, latest: MonthPush): MonthOutcome {
+function outcomeInProgress(
+  { partnerPaused, pausedStages, isStopped }: MonthFacts,
+  latest: MonthPush,
+): MonthOutcome {
   const { pushId, acceptedAt: at, place } = latest;
   const stage = WAITS_FOR_STAGE[place];
-  if (partnerPaused) return outcome('PROCESSING_PAUSED', 'OPERATOR', { at, pushId });
+  if (partnerPaused || isStopped) return outcome('PROCESSING_PAUSED', 'OPERATOR', { at, pushId });
   if (stage !== undefined && pausedStages.includes(stage))
     return outcome('PROCESSING_PAUSED', 'OPERATOR', { at, pushId, stage });
   return outcome('PROCESSING', 'NOBODY', { at, pushId });

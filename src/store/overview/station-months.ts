@@ -34,6 +34,7 @@ import { joinKeptNames, keptNames } from '../payments/orders/order-bill-names.ts
 import { listEarlierPaymentsOfStation } from '../payments/results/earlier-payments.ts';
 import { ASKED, askedMonths } from '../payments/results/paid-amounts.ts';
 import { listOpenResultsOfStation } from '../payments/results/unmatched-result-lists.ts';
+import { isRowStopped } from '../pushes/push-stops.ts';
 import { AS, alias, is, outerAlias, pick, sql } from '../statement.ts';
 import { listNumberChanges, presentNoOf } from '../stations/number-changes.ts';
 import { memberText } from '../text-in-sql.ts';
@@ -260,7 +261,11 @@ async function listPushesOf(db: Db, station: ShownStation, months: readonly stri
            AND ${push.partnerOrgId} = ${partnerOrgId} AND ${isOwn}
          ORDER BY ${push.acceptNo} DESC, ${pushedRow.accepted} DESC, ${pushedRow.rowNo} LIMIT ${PUSHES_MAX}`,
   );
-  return rows.map((one) => ({ ...one, billYearMonth: monthBySpelling.get(one.billYearMonth ?? '') ?? null }));
+  return Array.fromAsync(rows, async (one) => ({
+    ...one,
+    billYearMonth: monthBySpelling.get(one.billYearMonth ?? '') ?? null,
+    isStopped: await isRowStopped(db, one),
+  }));
 }
 
 async function findLastMonth(db: Db, station: ShownStation): Promise<string | null> {

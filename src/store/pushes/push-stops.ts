@@ -1,10 +1,12 @@
 /** Finds the stopped tasks for which bills of a push wait (COV-7). The search begins with the stopped tasks, which are few. */
-import { Place } from '../../domain/pushes/place.ts';
+import { PLACE_MEANINGS, Place, placeName } from '../../domain/pushes/place.ts';
+import { type TracedRow, waitsForStoppedTask } from '../../domain/pushes/row-trace.ts';
 import type { Db } from '../db.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { instantOrNull } from '../instant.ts';
 import { AS, alias, sql } from '../statement.ts';
 import { TASKS_THAT_ARE, task } from '../tasks/unfinished-work.ts';
+import { listTracedRows } from './row-traces.ts';
 
 const rowPlace = alias(PushedRowPlace, 'w');
 
@@ -23,4 +25,21 @@ export async function findStoppedSince(
                    AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING} LIMIT 1))`,
   );
   return instantOrNull(since);
+}
+
+/** Reads the row's tasks only if it is still being processed. */
+export async function isRowStopped(
+  db: Db,
+  row: Pick<TracedRow, 'pushId' | 'rowNo' | 'place'>,
+): Promise<boolean> {
+  if (PLACE_MEANINGS[placeName(row.place)].kind !== 'under way') return false;
+  const page = {
+    places: null,
+    reason: null,
+    reached: null,
+    stationSelection: null,
+    afterRowNo: row.rowNo - 1,
+    limit: 1,
+  };
+  return (await listTracedRows(db, row.pushId, page)).some(waitsForStoppedTask);
 }
