@@ -26,7 +26,9 @@ export async function holdPresence(
     log.info({ reason }, BY_LEASES);
     return null;
   }
-  const lock = new PresenceLock(connections);
+  const lock = new PresenceLock(connections, {
+    onRegained: (doubtMs) => log.info({ judgesAgainInS: doubtMs / 1000 }, 'presence lock regained'),
+  });
   cleanups.push({ what: 'presence lock', step: () => lock.stop() });
   const fault = await lock.start(store);
   if (fault !== null) {

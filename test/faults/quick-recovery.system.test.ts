@@ -211,6 +211,7 @@ describe('recovery without waiting for leases', function () {
         await processes.pop()!.kill();
         process.kill(frozen.pid, 'SIGCONT');
         await expectDoneOnce(await pushAll());
+        await eventually('it has logged its lost lock', () => frozen.log.includes('presence lock regained'));
       });
   });
 

@@ -28,21 +28,24 @@ const LOCK_WAIT_S = 2;
 export interface PresenceLockOptions {
   /** How long the process judges nobody after it has got a lost lock back. */
   readonly doubtMs?: number;
+  readonly onRegained?: (doubtMs: number) => void;
 }
 
 export class PresenceLock implements Presence {
   readonly lockName = `rooftally-process-${randomBytes(12).toString('hex')}`;
   readonly #connections: KeptConnections;
   readonly #doubtMs: number;
+  readonly #onRegained: PresenceLockOptions['onRegained'];
   readonly #beats = new Beats();
   #isTimeoutIgnored = false;
   readonly #stopped = new AbortController();
   #judgesFromMs = Number.POSITIVE_INFINITY;
   #holding: Promise<void> = Promise.resolve();
 
-  constructor(connections: KeptConnections, { doubtMs = DOUBT_MS }: PresenceLockOptions = {}) {
+  constructor(connections: KeptConnections, { doubtMs = DOUBT_MS, onRegained }: PresenceLockOptions = {}) {
     this.#connections = connections;
     this.#doubtMs = doubtMs;
+    this.#onRegained = onRegained;
   }
 
   mayJudge(): boolean {
@@ -106,6 +109,7 @@ export class PresenceLock implements Presence {
         this.#judgesFromMs = monotonicMs() + doubtMs;
         retryMs = RETRY_MIN_MS;
         first.resolve();
+        if (doubtMs > 0) this.#onRegained?.(doubtMs);
       }).catch(first.reject);
       // A lock that was held for a while is taken again at once, before a witness has looked twice.
       const leftMs = startedMs + retryMs - monotonicMs();
