@@ -198,7 +198,7 @@ function StageState({ workload, paused }: { workload: StageLoad; paused: boolean
   if (paused) return <StateTag tone="warn">{words.isPaused}</StateTag>;
   if (workload.running > 0) return <StateTag tone="good">{words.works}</StateTag>;
   if (workload.due > 0) return <StateTag tone="warn">{words.due}</StateTag>;
-  if (workload.stopped > 0) return <StateTag tone="warn">{words.stoppedTasks}</StateTag>;
+  if (workload.stopped > 0) return <StateTag tone="warn">{words.hasStoppedTasks}</StateTag>;
   return <StateTag tone="neutral">{words.idle}</StateTag>;
 }
 

@@ -56,6 +56,7 @@ export const operations = (t: Say) => ({
   later: t('Retry scheduled', '稍后重试'),
   failedTasks: t('Failed', '失败'),
   stoppedTasks: t('Stopped', '已停止'),
+  hasStoppedTasks: t('Has stopped tasks', '有已停止的任务'),
   partners: t('Work by partner', '各合作方的任务'),
   partner: t('Partner', '合作方'),
   noPartner: t('No partner', '不属于合作方'),

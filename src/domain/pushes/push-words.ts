@@ -59,6 +59,6 @@ export const REMEDY_WORDS: Words<RemedyCode> = {
 export const ACTOR_WORDS: Words<Actor> = {
   PARTNER: { en: 'Partner acts', zh: '合作方处理' },
   CLERK: { en: 'Finance acts', zh: '财务处理' },
-  OPERATOR: { en: 'Operations act', zh: '运维处理' },
+  OPERATOR: { en: 'An operator acts', zh: '运维处理' },
   NOBODY: { en: 'Nothing to do', zh: '无需处理' },
 };
