@@ -13,6 +13,8 @@ import { usePreviews } from './drop/use-previews.ts';
 
 interface Props extends ImportTarget, Pick<Origin, 'expected'> {
   readonly kind?: ImportKindName;
+  /** The kinds of waiting files that are named beside the button. Default: all. */
+  readonly waitingKinds?: readonly ImportKindName[] | undefined;
   readonly type?: 'primary' | 'default' | 'link';
   readonly size?: 'small' | 'middle';
   /** The label. */
@@ -26,6 +28,7 @@ interface Props extends ImportTarget, Pick<Origin, 'expected'> {
 export function ImportButton({
   kind,
   expected,
+  waitingKinds,
   type = 'default',
   size = 'middle',
   children,
@@ -51,21 +54,25 @@ export function ImportButton({
       <Button {...look} onClick={() => openChooser(take)}>
         {label}
       </Button>
-      <WaitingFiles size={size} />
+      <WaitingFiles size={size} waitingKinds={waitingKinds} />
     </>
   );
 }
 
 /** Leads back to dropped files that are not imported yet. */
-export function WaitingFiles({ size = 'middle' }: Pick<Props, 'size'>) {
+export function WaitingFiles({ size = 'middle', waitingKinds }: Pick<Props, 'size' | 'waitingKinds'>) {
   const { drop: words } = useTexts();
   const files = useDrop().files.filter(({ isSettled }) => !isSettled);
   const { data: kinds } = useQuery({ ...listImportKindsOptions(), enabled: files.length > 0 });
   // The user may have left the list of files while they were being uploaded or imported.
   usePreviews(kinds === undefined ? [] : files, kinds?.items ?? []);
-  return files.length === 0 ? null : (
+  const named = files.filter(({ choice, found }) => {
+    const kind = choice?.kind ?? found?.kind;
+    return kind == null || (waitingKinds?.includes(kind) ?? true);
+  });
+  return named.length === 0 ? null : (
     <LinkButton type="link" size={size} to={newImportPath(undefined)}>
-      {words.waiting(files.length)}
+      {words.waiting(named.length)}
     </LinkButton>
   );
 }

@@ -19,6 +19,8 @@ import { useNextStep } from './demo-guide.tsx';
 import { byCause, isOrderOfStep, Lines } from './inbox.tsx';
 import { isRecalculating } from './use-today.ts';
 
+const OF_BANKS = ['results', 'bank-lines'] as const;
+
 interface StepProps {
   readonly one: Today['steps'][number];
   readonly lines: readonly InboxLine[];
@@ -173,7 +175,7 @@ function StepButton({
   if (step === 'RECONCILE' && readyMonths.length > 0)
     return (
       <Flex gap={8} justify="end" wrap>
-        {awaitedMonths.length > 0 ? <ImportButton>{label}</ImportButton> : null}
+        {awaitedMonths.length > 0 ? <ImportButton waitingKinds={OF_BANKS}>{label}</ImportButton> : null}
         <SignOffAll type={type} />
       </Flex>
     );
@@ -185,7 +187,12 @@ function StepButton({
         {words.confirmResults}
       </LinkButton>
     );
-  if (step === 'RESULTS' || step === 'RECONCILE') return <ImportButton type={type}>{label}</ImportButton>;
+  if (step === 'RESULTS' || step === 'RECONCILE')
+    return (
+      <ImportButton type={type} waitingKinds={OF_BANKS}>
+        {label}
+      </ImportButton>
+    );
   if (step === 'ORDER' && lines.every(({ code }) => code === 'ORDER_REVISE'))
     return (
       <LinkButton type={type} to={lines[0]!.page}>
