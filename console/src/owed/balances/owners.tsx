@@ -114,7 +114,10 @@ export function Owners({ filters }: { filters: OwnerFilters }) {
           selectedRowKeys: ticked.map(keyOf),
           onChange: (keys) => setTickedKeys(keys.map(String)),
           getTitleCheckboxProps: () => ({ 'aria-label': words.tickAll }),
-          getCheckboxProps: (one) => ({ 'aria-label': words.tick(one.householdName ?? numberOf(one)) }),
+          getCheckboxProps: (one) => ({
+            'aria-label': words.tick(one.householdName ?? numberOf(one)),
+            disabled: one.hasPendingDecision,
+          }),
         },
       })}
       columns={[
