@@ -90,7 +90,11 @@ function Order({ order }: { order: PaymentOrderDetail }) {
           { key: 'amount', label: paymentList.submitted, children: <Amount value={order.amount} /> },
           { key: 'approved', label: paymentList.approved, children: <Amount value={order.approvedAmount} /> },
           { key: 'paid', label: payments.order.paid, children: <Amount value={order.paidAmount} /> },
-          { key: 'locked', label: payments.order.withoutResult, children: formats.count(order.locks.held) },
+          {
+            key: 'locked',
+            label: payments.order.withoutResult,
+            children: <span className="figure">{formats.count(order.locks.held)}</span>,
+          },
           { key: 'creator', label: words.creator, children: order.creatorUserId },
           { key: 'created', label: words.created, children: formats.time(order.createTime) },
           { key: 'months', label: labels.month, children: order.months.join(', ') || '–' },
