@@ -428,11 +428,16 @@ describe('console: payments', () => {
       await page.getByText('此前已付款 ¥86.50').waitFor();
       await page.goBack();
       await page.getByRole('link', { name: '导入历史付款' }).waitFor();
+      await page.locator('.totals').getByText('86.50').waitFor();
       await page.getByRole('button', { name: /冲\s?销/ }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel('原因').fill('电站填错');
       await dialog.getByRole('button', { name: /冲\s?销/ }).click();
       await page.getByRole('row', { name: '电站填错' }).getByText('已冲销').waitFor();
+      // CON-9: a reversed payment counts only in the list of the reversed ones.
+      await page.locator('.totals').getByText('0.00').waitFor();
+      await open(`/earlier-payments?partnerOrgId=${partnerOrgId}&status=REVERSED`);
+      await page.locator('.totals').getByText('86.50').waitFor();
       expect(browserErrors).to.deep.equal([]);
       await context.close();
     });

@@ -45,7 +45,7 @@ describe('console: returns and unmatched results', function () {
     await ask('POST', '/verifications', { verifications });
     unused = await until('payable bills', STEP_TIMEOUT_MS, async () => {
       const payable = (await ask('GET', `/snapshots?${ofMonth}&paymentStatus=PAYABLE`)).items;
-      return payable.length >= 7 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
+      return payable.length >= 8 ? payable.map(({ partnerBillId }) => partnerBillId!) : null;
     });
     visit = await world.visit({ locale: 'zh-CN' });
   });
@@ -265,5 +265,21 @@ describe('console: returns and unmatched results', function () {
     await page.getByRole('button', { name: /删\s?除/ }).click();
     await confirm(/删\s?除/);
     await heading.waitFor({ state: 'detached' });
+  });
+
+  it('CON-9 only the open bank results have a total', async () => {
+    const { page, open } = visit;
+    const { path, paymentOrderVersionId, bills, approve } = await publish(unused.splice(0, 1));
+    await approve();
+    const results = [
+      { eventId: 'total', outcome: 'FAILED', orderBillId: bills[0]!.orderBillId, reason: 'E18' },
+    ];
+    await ask('POST', `${path}/payment-results`, { paymentOrderVersionId, results });
+
+    await open('/unmatched-results');
+    await page.locator('.totals').waitFor();
+    await open('/unmatched-results?status=ALL');
+    await page.locator('.ant-table-row').first().waitFor();
+    expect(await page.locator('.totals').count()).to.equal(0);
   });
 });
