@@ -9,6 +9,7 @@ export type Database = (text: string) => Promise<Record<string, unknown>[]>;
 interface PostgresPool {
   query(text: string): Promise<{ rows: Record<string, unknown>[] }>;
   on(event: 'error', listener: () => void): void;
+  on(event: 'connect', listener: (client: Pick<PostgresPool, 'on'>) => void): void;
   end(): Promise<void>;
 }
 
@@ -53,6 +54,7 @@ export function openPostgresPool(connectionString: string, cleanups: AsyncDispos
   const pool = new Pool({ connectionString, max: POOL_MAX, idleTimeoutMillis: 0 });
   // The pool replaces an idle connection that breaks. A statement reports its own error.
   pool.on('error', () => {});
+  pool.on('connect', (client) => client.on('error', () => {}));
   cleanups.defer(() => pool.end());
   return pool;
 }

@@ -68,9 +68,15 @@ export const sidequest: Contender = {
 
 /** Sidequest keeps its configuration globally, so a process can have only one open engine. */
 async function open(cleanups: AsyncDisposableStack) {
-  const core = await importPackage<{ configureLogger(options: object): void }>('@sidequest/core');
+  const core = await importPackage<{ configureLogger(options: object): { silent: boolean } }>(
+    '@sidequest/core',
+  );
   // The engine logs a line to standard output before it applies its own setting.
   core.configureLogger(LOGGER);
+  // It closes its pool without waiting for its last poll, which logs a timeout a minute later.
+  cleanups.defer(() => {
+    core.configureLogger(LOGGER).silent = true;
+  });
   const { Engine } = await importPackage<{ Engine: new () => Engine }>('@sidequest/engine');
   const { BenchJob } = await import('./sidequest-job.ts');
   return { engine: cleanups.adopt(new Engine(), (engine) => engine.close()), BenchJob };
