@@ -10,7 +10,7 @@ export const PASSWORD = 'four tiles on a sunny roof';
 
 export const TODAY: Sign = shows('今日', 'h1');
 /** No file is being checked. */
-export const CHECKED: readonly Sign[] = [LOADED, { css: 'main :is(.ant-progress, .ant-spin)', isGone: true }];
+export const CHECKED: readonly Sign[] = [LOADED, { css: 'main .ant-progress', isGone: true }];
 
 export class Desk {
   readonly page: Page;

@@ -54,6 +54,7 @@ export const STOPWATCH_SCRIPT = `
     if (!isLoad && signs.length > 0 && signs.every(holds)) throw new Error('The result is shown before its action');
     inputMs = isLoad ? 0 : null;
     let showed = 'nothing';
+    globalThis.listMissingSigns = () => signs.filter((sign) => !holds(sign));
     globalThis.readStopwatch = () => {
       const sent = performance.getEntriesByType('resource').filter(({ startTime }) => startTime >= inputMs);
       const bytes = sent.reduce((sum, { transferSize }) => sum + transferSize, 0);
@@ -63,7 +64,7 @@ export const STOPWATCH_SCRIPT = `
       look = () => {
         if (inputMs === null) return;
         if (document.querySelector('.ant-progress')) showed = 'progress';
-        else if (showed === 'nothing' && document.querySelector('.ant-spin, .ant-btn-loading, .ant-skeleton')) showed = 'spinner';
+        else if (showed === 'nothing' && document.querySelector('.ant-spin-spinning, .ant-btn-loading, .ant-skeleton')) showed = 'spinner';
         if (signs.length === 0 || !signs.every(holds)) return;
         look = () => {};
         // A timer that is set in a frame runs after that frame is painted.
@@ -120,7 +121,9 @@ export class Stopwatch {
       const measured = begin().then(() => page.evaluate<Omit<Timing, 'action'>>(reading));
       this.timings.push({ action, ...(await Promise.race([measured, late])) });
     } catch (cause) {
-      throw new Error(`"${action}" failed: ${cause}`, { cause });
+      const missing = await page.evaluate<Sign[] | undefined>('globalThis.listMissingSigns?.()');
+      const signs = (missing ?? []).map(({ css, text = '' }) => `${css} ${text}`.trim()).join('; ');
+      throw new Error(`${action}: ${cause}. Signs that do not hold: ${signs}`, { cause });
     } finally {
       clearTimeout(timer);
     }
