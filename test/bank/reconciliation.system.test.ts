@@ -318,6 +318,14 @@ describe('bank: the reconciliation', () => {
     await expectOpen(['UNKNOWN -1.50']);
   });
 
+  it('REC-7 a new rule marks its lines without waiting for the scheduler', async () => {
+    await books.statement([FEE]);
+    await expectOpen(['UNKNOWN -1.50']);
+    const rule = { accountId: books.accountId, field: 'remark', phrase: '手续费', reason: undefined };
+    await office.post('Lin', '/bank-rules', rule);
+    expect(await books.open()).to.deep.equal([]);
+  });
+
   it('REC-13 while another account is locked, a long statement is matched by its import, and signed off', async () => {
     const { store } = office.world;
     const { debits } = await sendPaid();

@@ -12,7 +12,7 @@ import { useTexts } from '../texts/language.ts';
 import { useReloadOnChange } from '../use-reload-on-change.ts';
 import { AddRule } from './files-and-rules.tsx';
 
-/** A new rule is applied in the background. */
+/** A rule for many lines is applied in the background. */
 const REFRESH_MS = 2_000;
 
 const countAccounts = (lines: readonly BankLine[]) => new Set(lines.map(({ accountId }) => accountId)).size;

@@ -36,6 +36,7 @@ import { writeJournal } from './write-journal.ts';
 
 const STEP_SIZE = 500;
 const RUN_EVERY_MS = 2_000;
+const AT_ONCE_MS = 2_000;
 
 export function reconcileRegularly(): BackgroundJob {
   const versionOf = watchChanges(HOUR_MS);
@@ -45,6 +46,14 @@ export function reconcileRegularly(): BackgroundJob {
     if (version === done && (await isJournalComplete(store))) return;
     if (await reconcile(store, stopping)) done = version;
   });
+}
+
+/**
+ * For a person who has saved a change, and waits for its effect (REC-7). The change is stored, so nothing here may fail
+ * its request: the scheduler does what is left, and logs a failure that lasts.
+ */
+export async function reconcileAtOnce(store: Store, accountId?: string): Promise<void> {
+  await reconcile(store, AbortSignal.timeout(AT_ONCE_MS), accountId).catch(() => {});
 }
 
 /**

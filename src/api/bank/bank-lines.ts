@@ -10,6 +10,7 @@ import {
   removeRule,
   removeStatement,
 } from '../../actions/bank/decide-lines.ts';
+import { reconcileAtOnce } from '../../actions/bank/reconcile.ts';
 import { linesChanged, noSuchRule, noSuchStatement } from '../../actions/bank/refusals.ts';
 import { LINE_ISSUE_WORDS, LINE_STATE_WORDS, RULE_FIELD_WORDS } from '../../domain/bank/bank-words.ts';
 import { SUM_KEY, sumKeyOf } from '../../domain/bank/candidate.ts';
@@ -179,8 +180,10 @@ const add = command('POST /bank-rules', {
       .meta({ description: 'The rule applies to every paying account.' }),
   }),
   answer: bankChange,
-  run: async ({ store }, { accountId, ...rule }, call) =>
-    addRule(store, await getAccount(store, accountId), rule, authorOf(call)).then(DONE),
+  async run({ store }, { accountId, ...rule }, call) {
+    await addRule(store, await getAccount(store, accountId), rule, authorOf(call));
+    return reconcileAtOnce(store, rule.allAccounts ? undefined : accountId).then(DONE);
+  },
 });
 
 const remove = command('DELETE /bank-rules/{id}', {
