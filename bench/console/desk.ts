@@ -87,12 +87,16 @@ export class Desk {
     return this.click(`${subject}: confirm`, confirm, shows(`已导入 ${count} 个文件`));
   }
 
+  /** One dialog lists only so many accounts. */
   async approveAccounts(subject: string, within: Page | Locator): Promise<void> {
     const open = this.button('批量批准', within);
     await this.click(`${subject}: open the approval`, open, shows('将批准 ', '.ant-modal'), LOADED);
     for (const box of await this.dialog().getByRole('checkbox').all()) await box.check();
     await this.dialog().getByText('，0 个继续等待。').waitFor();
-    await this.confirmDialog(`${subject}: approve`, '批量批准', lacks('^批量批准$', 'main button'));
+    const hasMore = await this.dialog().getByText('本次只列出并批准最新的').isVisible();
+    const result = hasMore ? shows('^已批准 ', '.ant-message-notice') : lacks('^批量批准$', 'main button');
+    await this.confirmDialog(`${subject}: approve`, '批量批准', result);
+    if (hasMore) await this.approveAccounts(`more ${subject}`, within);
   }
 
   /** The page has finished its former action, as it has when a person has read it. */

@@ -35,14 +35,13 @@ export async function measureConsole(servers: Servers, options: ConsoleOptions, 
   await using browser = await chromium.launch(
     await findBrowser({ root: STACK_FOLDER, environment: process.env, log }),
   );
-  const timeoutMs = (45_000 + 60 * roofs) * slowdown;
-  const stopwatch = new Stopwatch(slowdown, timeoutMs);
+  const stopwatch = new Stopwatch(slowdown, (45_000 + 15 * roofs) * slowdown);
   const company = makeCompany({ roofs, companies: PROJECT_COMPANIES });
   const started = { ...servers, checkout, startTime: morningOf(PAY_DAY), hasAllJobs: true };
   log(`Timing the console of ${checkout} with ${roofs} roofs and a slowdown of ${slowdown}`);
   try {
     await withServer(started, async (server) => {
-      const signIn = (person: Person) => openDesk(browser, server, person, stopwatch, timeoutMs);
+      const signIn = (person: Person) => openDesk(browser, server, person, stopwatch);
       await createFirstUser(server.store, { name: NAMES.clerk, password: PASSWORD });
       const team = await setUp(company, signIn);
       const banks = await payMonth(company, team);
@@ -79,7 +78,6 @@ async function openDesk(
   { url, call }: BenchServer,
   person: Person,
   stopwatch: Stopwatch,
-  timeoutMs: number,
 ): Promise<Desk> {
   const context = await browser.newContext({
     baseURL: url,
@@ -87,7 +85,6 @@ async function openDesk(
     reducedMotion: 'reduce',
     viewport: { width: 1360, height: 900 },
   });
-  context.setDefaultTimeout(timeoutMs);
   await context.addInitScript(`{${STOPWATCH_SCRIPT}}`);
   await context.addInitScript(calendarScript(await call('readOffset')));
   const form = { name: NAMES[person], password: PASSWORD };

@@ -70,7 +70,9 @@ async function verifySingleBills(clerk: Desk): Promise<void> {
   );
   await clerk.click('list of bills: open the verdict', clerk.button(/^核对.*2/), inDialog('核对'), LOADED);
   await clerk.dialog().getByRole('radio').first().check();
-  await clerk.giveReason('已与合作方核实');
+  // Only bills that differ from ours need a reason.
+  if (await clerk.dialog().getByLabel('原因', { exact: true }).isVisible())
+    await clerk.giveReason('已与合作方核实');
   const save = clerk.dialog().locator('.ant-modal-footer .ant-btn-primary');
   await clerk.click('list of bills: verify 2 bills', save, NO_DIALOG, { ...ticked(1)[0]!, isGone: true });
   await clerk.backToToday('list of bills: back to Today', offers('核对一致的账单'));

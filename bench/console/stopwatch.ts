@@ -54,6 +54,7 @@ export const STOPWATCH_SCRIPT = `
     if (!isLoad && signs.length > 0 && signs.every(holds)) throw new Error('The result is shown before its action');
     inputMs = isLoad ? 0 : null;
     let showed = 'nothing';
+    let isPainting = false;
     globalThis.listMissingSigns = () => signs.filter((sign) => !holds(sign));
     globalThis.readStopwatch = () => {
       const sent = performance.getEntriesByType('resource').filter(({ startTime }) => startTime >= inputMs);
@@ -65,10 +66,15 @@ export const STOPWATCH_SCRIPT = `
         if (inputMs === null) return;
         if (document.querySelector('.ant-progress')) showed = 'progress';
         else if (showed === 'nothing' && document.querySelector('.ant-spin-spinning, .ant-btn-loading, .ant-skeleton')) showed = 'spinner';
-        if (signs.length === 0 || !signs.every(holds)) return;
-        look = () => {};
-        // A timer that is set in a frame runs after that frame is painted.
-        requestAnimationFrame(() => setTimeout(() => resolve(readStopwatch())));
+        if (signs.length === 0 || isPainting || !signs.every(holds)) return;
+        isPainting = true;
+        // A timer that is set in a frame runs after that frame is painted. A state between two renderings is no result.
+        requestAnimationFrame(() => setTimeout(() => {
+          isPainting = false;
+          if (!signs.every(holds)) return;
+          look = () => {};
+          resolve(readStopwatch());
+        }));
       };
       look();
     });
@@ -105,7 +111,7 @@ export class Stopwatch {
     let path = '';
     await this.#record(action, page, 'readStopwatch()', async () => {
       await page.evaluate('startStopwatch([], false)');
-      const [download] = await Promise.all([page.waitForEvent('download'), act()]);
+      const [download] = await Promise.all([page.waitForEvent('download', { timeout: 0 }), act()]);
       path = await download.path();
     });
     return path;
