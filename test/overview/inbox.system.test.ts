@@ -5,7 +5,10 @@ import { countDueMonths } from '../../src/actions/overview/jobs/count-months.ts'
 import { SOURCES } from '../../src/api/overview/inbox/sources.ts';
 import { OBSTACLE_CODES, OBSTACLES } from '../../src/domain/obstacles/obstacles.ts';
 import { arrangeInbox, type FoundCase } from '../../src/domain/overview/inbox.ts';
-import { STATION_MONTHS_IN_REQUEST_MAX } from '../../src/domain/overview/month-counts.ts';
+import {
+  STATION_MONTHS_IN_REQUEST_MAX,
+  STATIONS_IN_REQUEST_MAX,
+} from '../../src/domain/overview/month-counts.ts';
 import { sameText } from '../../src/domain/text.ts';
 import type { Engine } from '../../src/engine/engine.ts';
 import { MonthCount } from '../../src/store/entities/month-count.ts';
@@ -163,6 +166,22 @@ describe('the inbox', () => {
     expect(await shown()).to.deep.equal(['224.00', MAY, APRIL]);
     await countDueMonths(store);
     expect(await shown()).to.deep.equal(['164.00']);
+  });
+
+  it('INB-7 a large company’s whole quarter is counted again without the long pause', async () => {
+    const { store } = test;
+    await makeMappings(store, '8', STATIONS_IN_REQUEST_MAX + 1);
+    await countDueMonths(store);
+    await store.change(
+      sql`UPDATE ${counts} SET ${counts.durationMs} = 4000, ${counts.countTime} = NOW(3) - INTERVAL 30 SECOND`,
+    );
+    await plane.ask('PUT', `/own-stations/${mappings.get('7/silent')!.platformStationId}/payment-stop`, {
+      stopped: true,
+      reason: 'Heirs',
+    });
+    expect((await get('/today')).recountingMonths, 'April has no bill to pay').to.include(APRIL);
+    await countDueMonths(store);
+    expect((await get('/today')).recountingMonths).to.not.include(APRIL);
   });
 
   it('DEM-2 outside the demo, no files are offered', async () => {

@@ -39,6 +39,7 @@ import { areAllCountedInRequests } from '../read-months.ts';
 
 /** The shortest pause between two counts of a month. */
 const RUN_EVERY_MS = 10_000;
+const MONTHS_OF_QUARTER = 3;
 
 export function countMonths(): BackgroundJob {
   const versionOf = watchChanges(HOUR_MS);
@@ -74,7 +75,10 @@ export async function countDueMonths(
   // People also open the two latest months before these have any bill.
   const open = [...new Set([...months, addMonths(current, -1), current])].filter((month) => !done.has(month));
   const isIdle = !(await areWorkersBusy(db));
-  const recent = [...monthsUpTo(defaultMonth, 2), ...(isIdle ? await listAwaitedMonths(db, months) : [])];
+  const recent = [
+    ...monthsUpTo(defaultMonth, 2),
+    ...(isIdle ? await listAwaitedMonths(db, months, defaultMonth) : []),
+  ];
   const isRecent = (month: string) => recent.includes(month);
   const rested = open.filter((month) => isCountDue(ages.get(month), isRecent(month), 0, isIdle));
   const due = rested.filter((month) => isCountDue(ages.get(month), isRecent(month), quietMs, isIdle));
@@ -106,13 +110,14 @@ export async function countDueMonths(
 
 /**
  * The months that are counted as soon as the latest ones when the workers are idle, because a clerk waits for them.
- * A quarter's payment changes three months at once.
+ * A quarter's bills change three months at once.
  * @param months newest first
  */
-async function listAwaitedMonths(db: Db, months: readonly string[]): Promise<string[]> {
+async function listAwaitedMonths(db: Db, months: readonly string[], defaultMonth: string): Promise<string[]> {
   const isSmall = (await countStationsUpTo(db, STATIONS_IN_REQUEST_MAX + 1)) <= STATIONS_IN_REQUEST_MAX;
   const toPay = (await listCountedMonths(db)).filter(({ figures }) => billsOfReason(figures, null).bills > 0);
-  return [...(isSmall ? months.slice(0, MONTHS_IN_CHART) : []), ...toPay.map(({ month }) => month)];
+  const latest = isSmall ? months.slice(0, MONTHS_IN_CHART) : monthsUpTo(defaultMonth, MONTHS_OF_QUARTER);
+  return [...latest, ...toPay.map(({ month }) => month)];
 }
 
 /** Each calendar month begins with new counts, for changes that leave no sign. @returns the confirmed months */
