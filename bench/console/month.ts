@@ -260,5 +260,6 @@ export async function closeMonth({ companies }: Company, banks: Banks, signIn: S
     );
     await approver.click(`sign-off: add rule ${at + 1}`, save, lacks(name, '.ant-modal'));
   }
-  await approver.confirmDialog('sign-off: confirm', `确认 ${companies.length} 项`, lacks('全部确认对账'));
+  // In a large company, an account may have results that wait for a person.
+  await approver.confirmDialog('sign-off: confirm', /^确认 \d+ 项$/, LOADED);
 }
