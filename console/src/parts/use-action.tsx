@@ -1,5 +1,5 @@
 /** Runs a user's change once, with its reason, and then reloads the page's data, also after a refusal. */
-import { useQueryClient } from '@tanstack/react-query';
+import { type Query, useQueryClient } from '@tanstack/react-query';
 import { App, Input } from 'antd';
 import type { TextAreaRef } from 'antd/es/input/TextArea';
 import { type Ref, useEffect, useId, useRef, useState } from 'react';
@@ -16,6 +16,8 @@ export interface Action {
   readonly run: (reason: string) => Promise<unknown>;
   /** A message after the change, for pages that do not show its effect. */
   readonly successText?: string;
+  /** The slow queries that the change does not affect. They are not reloaded. */
+  readonly keeps?: (query: Query) => boolean;
 }
 
 /** @param isOpen for a dialog: whether it is shown */
@@ -31,7 +33,7 @@ export function useAction(action: Action, onChanged: () => void, isOpen?: boolea
       onSuccess: () => {
         onChanged();
         if (action.successText !== undefined) message.success(action.successText);
-        return queries.invalidateQueries();
+        return queries.invalidateQueries({ predicate: (query) => !action.keeps?.(query) });
       },
     },
     isOpen,

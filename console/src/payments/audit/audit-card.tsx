@@ -15,7 +15,7 @@ import { TextField } from '../../parts/field.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { useMe } from '../../use-has-role.ts';
-import { LeftOutBills, listPreviewOptions } from '../lists/list-preview.tsx';
+import { isPreviewOfOtherOrder, LeftOutBills, listPreviewOptions } from '../lists/list-preview.tsx';
 import { newEventId, type ResultsProps } from '../results/order-results.tsx';
 import { AuditorNotice } from './auditor-notice.tsx';
 import { ConcernList } from './concerns.tsx';
@@ -197,6 +197,7 @@ function Decision({
         reason="none"
         disabled={isChecking || !isConfirmed || (bills.length > 0 && why.trim() === '')}
         run={(reason) => decide('APPROVED', reason)}
+        keeps={(query) => isPreviewOfOtherOrder(query, order.id)}
       >
         <ActionButton
           role="clerk"

@@ -1,5 +1,5 @@
 /** The sum that an order will really pay, and the bills that its payment list will leave out (LST-12). */
-import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { type Query, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Alert, Flex, Progress, Spin, Table } from 'antd';
 import { useState } from 'react';
 import { inSteps } from '../../../../src/domain/in-steps.ts';
@@ -32,7 +32,12 @@ export function listPreviewOptions(orderId: string) {
     gcTime: 0,
     staleTime: 0,
     refetchOnWindowFocus: false,
+    meta: { previewedOrderId: orderId },
   };
+}
+
+export function isPreviewOfOtherOrder({ meta }: Query, orderId: string): boolean {
+  return (meta?.previewedOrderId ?? orderId) !== orderId;
 }
 
 /** With equal counts, the list has the preview's bills exactly if it has none that the preview left out. */
