@@ -126,7 +126,13 @@ export async function createDatabase(serverUrl: string, cleanups: AsyncDisposabl
   const name = `rooftally_bench_${randomBytes(4).toString('hex')}`;
   const given = await openOwnStore(serverUrl, cleanups);
   await given.change(sql`CREATE DATABASE ${identifier(name)} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
-  cleanups.defer(async () => void (await given.change(sql`DROP DATABASE ${identifier(name)}`)));
+  cleanups.defer(() =>
+    given.transaction('drop database', async (tx) => {
+      // MySQL goes on with the last statement of a killed process.
+      await tx.change(sql`SET SESSION lock_wait_timeout = 120`);
+      await tx.change(sql`DROP DATABASE ${identifier(name)}`);
+    }),
+  );
   return { name, databaseUrl: Object.assign(new URL(serverUrl), { pathname: `/${name}` }).href };
 }
 
