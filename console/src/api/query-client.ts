@@ -1,9 +1,10 @@
 /** Caches the API's answers and retries failed queries. If nobody is signed in, it opens the sign-in page. */
-import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
+import { MutationCache, onlineManager, QueryCache, QueryClient } from '@tanstack/react-query';
 import { restartPolls } from './poll.ts';
 import { RefusedError } from './refused-error.ts';
 
 const RETRIES_MAX = 3;
+const SIGN_OUT_MS = 5_000;
 
 /** The dialogs that pause the automatic refresh; see `usePausedRefresh`. */
 export const openDialogs = new Set<symbol>();
@@ -31,6 +32,14 @@ let isLeaving = false;
 addEventListener('pagehide', () => {
   isLeaving = false;
 });
+
+/** Before a sign-out. A poll would be refused, and would send the next person to this page after the sign-in. */
+export function stopQueries(): void {
+  onlineManager.setOnline(false);
+  void queryClient.cancelQueries();
+  // The person may stay when the browser warns about unfinished work.
+  setTimeout(() => onlineManager.setOnline(true), SIGN_OUT_MS);
+}
 
 function signInIfNeeded(error: unknown): void {
   if (!(error instanceof RefusedError) || error.status !== 401 || isLeaving) return;

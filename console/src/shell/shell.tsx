@@ -2,6 +2,7 @@
 import { GlobalOutlined, LogoutOutlined, MoonOutlined, SunOutlined, UserOutlined } from '@ant-design/icons';
 import { Button, Flex, Tooltip } from 'antd';
 import { Link, Outlet } from 'react-router';
+import { stopQueries } from '../api/query-client.ts';
 import { ManualLink } from '../manual/manual-link.tsx';
 import { DemoGuide } from '../overview/demo-guide.tsx';
 import { HoldBanner } from '../payments/hold/hold-banner.tsx';
@@ -55,7 +56,7 @@ function Preferences() {
       <Link to="/account" className="account">
         <UserOutlined aria-hidden /> <span>{useMe()?.name}</span>
       </Link>
-      <form method="post" action="/admin/logout">
+      <form method="post" action="/admin/logout" onSubmit={stopQueries}>
         <Tooltip title={texts.shell.signOut}>
           <Button type="text" htmlType="submit" aria-label={texts.shell.signOut} icon={<LogoutOutlined />} />
         </Tooltip>
