@@ -335,7 +335,7 @@ describe('console: operations', function () {
     ]);
     // 8 tasks are in an outage, and 7 + 2 have failed. A wait is reported from 300 s on, unless the stage is paused.
     for (const [name, path] of [
-      [/^8 tasks are waiting/, '/tasks'],
+      [/^8 tasks waiting for the database/, '/tasks'],
       [/^A task has waited/, '/tasks?stage=bill-station'],
       [/^9 failed tasks/, '/tasks?status=FAILED'],
       [/^5 tasks failed and will be retried/, '/tasks?status=FAILED'],
