@@ -42,7 +42,7 @@ import type {
   StepwiseKind,
 } from '../imports/import-kind.ts';
 import { readBankEvidence } from '../payments/hold/bank-evidence.ts';
-import { reconcile } from './reconcile.ts';
+import { reconcileAtOnce } from './reconcile.ts';
 import { accountNotNamed, disagrees, ofOtherAccount, statementsChanged, storedTwice } from './refusals.ts';
 import {
   BANK_LINE_COLUMNS,
@@ -331,6 +331,5 @@ const LINES_MATCHED_BY_WORKER = 100;
 /** So the statements of several accounts are matched side by side (REC-13). */
 async function followUp({ store, signal }: LongWork, { id, rowCount }: StoredImport): Promise<void> {
   const statement = rowCount! < LINES_MATCHED_BY_WORKER ? null : await findBankStatement(store, id);
-  // The lines are stored, so their import must end. The scheduler tries again, and logs a failure that lasts.
-  if (statement?.isComplete) await reconcile(store, signal, statement.accountId).catch(() => {});
+  if (statement?.isComplete) await reconcileAtOnce(store, signal, statement.accountId);
 }

@@ -36,7 +36,6 @@ import { writeJournal } from './write-journal.ts';
 
 const STEP_SIZE = 500;
 const RUN_EVERY_MS = 2_000;
-const AT_ONCE_MS = 2_000;
 
 export function reconcileRegularly(): BackgroundJob {
   const versionOf = watchChanges(HOUR_MS);
@@ -49,11 +48,15 @@ export function reconcileRegularly(): BackgroundJob {
 }
 
 /**
- * For a person who has saved a change, and waits for its effect (REC-7). The change is stored, so nothing here may fail
- * its request: the scheduler does what is left, and logs a failure that lasts.
+ * Follows a change that is stored, so that nobody waits for the scheduler (REC-7, REC-13). Nothing here may fail that
+ * change: the scheduler does what is left, and logs a failure that lasts.
  */
-export async function reconcileAtOnce(store: Store, accountId?: string): Promise<void> {
-  await reconcile(store, AbortSignal.timeout(AT_ONCE_MS), accountId).catch(() => {});
+export async function reconcileAtOnce(
+  store: Store,
+  stopping: AbortSignal,
+  accountId?: string,
+): Promise<void> {
+  await reconcile(store, stopping, accountId).catch(() => {});
 }
 
 /**

@@ -164,6 +164,8 @@ const decide = command('POST /bank-lines/decisions', {
     decideLines(store, await getAccount(store, body.accountId), body, authorOf(call, body.reason)).then(DONE),
 });
 
+const RULE_APPLIED_FOR_MS = 2_000;
+
 const add = command('POST /bank-rules', {
   id: 'addBankRule',
   summary: 'Mark present and future bank statement lines that contain a phrase as other business',
@@ -182,7 +184,8 @@ const add = command('POST /bank-rules', {
   answer: bankChange,
   async run({ store }, { accountId, ...rule }, call) {
     await addRule(store, await getAccount(store, accountId), rule, authorOf(call));
-    return reconcileAtOnce(store, rule.allAccounts ? undefined : accountId).then(DONE);
+    const stopping = AbortSignal.timeout(RULE_APPLIED_FOR_MS);
+    return reconcileAtOnce(store, stopping, rule.allAccounts ? undefined : accountId).then(DONE);
   },
 });
 
