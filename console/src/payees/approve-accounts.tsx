@@ -1,7 +1,7 @@
 /** The buttons that decide on the waiting accounts of a list, or of a whole import, together (PYE-7, PYE-11). */
 
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { App, Checkbox, Flex, Pagination, Table, type TableProps } from 'antd';
+import { App, Checkbox, Flex, Pagination, Progress, Table, type TableProps } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import {
@@ -64,6 +64,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
   const userName = me?.name ?? '';
   const [accepted, setAccepted] = useState<AccountWarning[]>([]);
   const [loadedCount, setLoadedCount] = useState(0);
+  const [approvedCount, setApprovedCount] = useState(0);
   // The dialog keeps what it loaded at its opening, so that a reload cannot add what the person has not looked at.
   const loading = useMutation({
     mutationFn: (counts: ImportedPayees | undefined) => {
@@ -87,7 +88,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
       const body = { shown: seen.ofImport.shown, acceptedWarnings: accepted, ...optionalReason(reason) };
       return approveImportedPayees({ path: { id: filters!.importId! }, body, throwOnError: true });
     }
-    const approved = await approveListed(seen.accounts.filter(isAccepted), reason);
+    const approved = await approveListed(seen.accounts.filter(isAccepted), reason, setApprovedCount);
     const text = words.together.done(formats.count(approved), formats.count(groups.length - approved));
     return void message[approved === count ? 'success' : 'warning'](text);
   };
@@ -133,6 +134,12 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
             <strong>
               {words.ofImport.willApprove(formats.count(count), formats.count(countOf(groups) - count))}
             </strong>
+            {approvedCount > 0 && approvedCount < count && (
+              <Progress
+                aria-label={words.ofImport.running(formats.count(approvedCount), formats.count(count))}
+                percent={Math.floor((100 * approvedCount) / count)}
+              />
+            )}
           </Flex>
         )
       }
@@ -142,6 +149,7 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
       onOpen={() => {
         setAccepted([]);
         setLoadedCount(0);
+        setApprovedCount(0);
         loading.mutate(ofImport);
       }}
       run={approve}

@@ -70,12 +70,17 @@ export async function loadWaitingAccounts(
 }
 
 /** @returns how many were approved */
-export async function approveListed(accounts: readonly BankAccount[], reason: string): Promise<number> {
+export async function approveListed(
+  accounts: readonly BankAccount[],
+  reason: string,
+  onProgress: (approved: number) => void,
+): Promise<number> {
   let approved = 0;
   for (const some of inSteps(accounts, APPROVED_TOGETHER_MAX)) {
     const versions = some.map(({ id, warnings }) => ({ id, acceptedWarnings: warnings }));
     const body = { versions, ...optionalReason(reason) };
     approved += (await approveBankAccounts({ body, throwOnError: true })).data.approved;
+    onProgress(approved);
   }
   return approved;
 }
