@@ -58,7 +58,7 @@ export class Desk {
     return this.click(action, this.page.locator('a.brand'), TODAY, ...result, LOADED);
   }
 
-  confirmDialog(action: string, label: string | RegExp, ...result: readonly Sign[]): Promise<void> {
+  confirmDialog(action: string, label: string, ...result: readonly Sign[]): Promise<void> {
     return this.click(action, this.button(label, this.dialog()), NO_DIALOG, ...result);
   }
 

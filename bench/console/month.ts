@@ -1,7 +1,15 @@
 /** A first month of four partners: from their bills to the signed bank statements. */
 import type { ChosenFile } from '../../test/console/chosen-files.ts';
 import { Banks } from '../../test/console/company/banks.ts';
-import { type Company, DECEMBER, failsIn, PARTNERS } from '../../test/console/company/company.ts';
+import {
+  type Company,
+  DECEMBER,
+  failsIn,
+  monthsSentIn,
+  PARTNERS,
+  type Roof,
+  rentOf,
+} from '../../test/console/company/company.ts';
 import { billFiles } from '../../test/console/company/spreadsheets.ts';
 import { fillForm, readForm } from '../../test/payees/card-form.ts';
 import { CHECKED, type Desk, TODAY } from './desk.ts';
@@ -223,7 +231,7 @@ async function replaceCards(clerk: Desk, approver: Desk, { roofs }: Company): Pr
 }
 
 /** In the next month. The second clerk signs off, because the first has recorded the results. */
-export async function closeMonth({ companies }: Company, banks: Banks, signIn: SignIn): Promise<void> {
+export async function closeMonth({ companies, roofs }: Company, banks: Banks, signIn: SignIn): Promise<void> {
   const clerk = await signIn('clerk');
   const files = banks.closeMonth(PAY_DAY.slice(0, 7));
   await clerk.load('statements: load Today', '/today', shows('银行对账'));
@@ -260,6 +268,16 @@ export async function closeMonth({ companies }: Company, banks: Banks, signIn: S
     );
     await approver.click(`sign-off: add rule ${at + 1}`, save, lacks(name, '.ant-modal'));
   }
-  // In a large company, an account may have results that wait for a person.
-  await approver.confirmDialog('sign-off: confirm', /^确认 \d+ 项$/, LOADED);
+  const waiting = countAccountsWithEqualTransfers(roofs);
+  const result = waiting === 0 ? lacks('全部确认对账') : shows(`${waiting} 个付款账户待银行对账`);
+  await approver.confirmDialog('sign-off: confirm', `确认 ${companies.length - waiting} 项`, result);
+}
+
+/** One bank's results have no references, so a person must assign those of two equal transfers to one card. */
+function countAccountsWithEqualTransfers(roofs: readonly Roof[]): number {
+  const transfers = Map.groupBy(
+    roofs.filter((roof) => roof.company.bank === '农业银行' && monthsSentIn(roof, DECEMBER).length > 0),
+    (roof) => `${roof.owner.card} ${rentOf(roof, monthsSentIn(roof, DECEMBER))}`,
+  );
+  return new Set([...transfers.values()].flatMap(([, second]) => second?.company ?? [])).size;
 }
