@@ -174,6 +174,11 @@ describe('console: paying everything that is due', function () {
       (await firstBill.boundingBox())!.y < bills.viewportSize()!.height / 2 ? true : null,
     );
     await bills.close();
+    const rejected = (await ask('GET', '/payment-orders')).items.find(({ amount }) => amount === '300.00')!;
+    const previews: string[] = [];
+    auditor.on('request', (request) =>
+      previews.push(...(request.url().match(/\d+(?=\/list-preview)/) ?? [])),
+    );
     for (const name of ['季阳', '晴耕']) {
       const approve = card(name).getByRole('button', { name: '审核通过' });
       expect(await approve.isDisabled()).to.equal(true);
@@ -182,6 +187,7 @@ describe('console: paying everything that is due', function () {
       await card(name).getByText('审核通过。下一步').waitFor();
       await card(name).getByText('待出纳或财务生成银行文件').waitFor();
     }
+    expect(previews, 'an approval reads no other order again').to.not.include(rejected.id).and.not.be.empty;
     await card('和光').getByRole('button', { name: '审核不通过' }).click();
     await auditor.getByRole('dialog').getByText('原因（必填）').waitFor();
     await auditor.getByRole('dialog').getByRole('textbox', { name: '原因', exact: true }).fill('金额待查');
