@@ -140,9 +140,7 @@ describe('console: rent plans', () => {
     await openOptions(page, '晴耕').click();
     await upload(LEDGER);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
-    await applyAnswers(page);
     await page.getByRole('radio', { name: '元/块/年' }).click();
-    await applyAnswers(page);
     // The books begin with the quarter of last month, so they have two to four months of 290.83.
     const lastMonth = addMonths(await readCurrentMonth(system.store), -1);
     const monthOfQuarter = (Number(lastMonth.slice(5)) - 1) % 3;
@@ -202,6 +200,7 @@ describe('console: rent plans', () => {
     await upload(LEDGER);
     // A file of rent plans leaves the column 项目公司 unread (IMP-37).
     await page.getByRole('radio', { name: '照常导入' }).click();
+    await applyAnswers(page);
     await page.getByRole('radio', { name: '更正：系统中原来录错了' }).click();
     await press('应用回答');
     await sees('调价请另起一行');
@@ -212,7 +211,6 @@ describe('console: rent plans', () => {
     await page.goto(`/console/imports/new?kind=stations&partner=${partnerOrgId}`);
     await upload([LEDGER[1]!, ['WY-3', '农户丙', '潍坊屋顶光伏有限公司', '2040/4/1', '5年', '', '', 1200]]);
     await page.getByRole('radio', { name: '读作租金计划' }).click();
-    await applyAnswers(page);
     await page.getByLabel('首个出账账期').waitFor();
     await page.getByLabel('原因', { exact: true }).fill('新增电站');
     await confirmImport();
