@@ -2,7 +2,7 @@
 //
 //   (nothing)         `npm test`
 //   --system          `npm run test:system`; with --half=1 or --half=2, one half of it
-//   --full [part…]    `npm run test:full`; each part writes its section of test/test-full.md
+//   --full [part…]    `npm run test:full`; each part writes its section of .stack/test-full.md
 //   --unit            `npm run test:unit`: the files of `npm test` that need neither a server nor a browser
 //   --quick           `npm run test:quick`: the types, and the unit tests
 //   --watch           `npm run test:watch`: the unit tests or the named files, again after each change

@@ -1,13 +1,13 @@
-// Writes test/test-full.md, which says when each part of the full run last ran. The figures that tests measure are only
-// printed: they come from busy lanes, and would contradict those of docs/performance.md.
+// Writes .stack/test-full.md, which says when each part of the full run last ran in this clone. The figures that tests
+// measure are only printed: they come from busy lanes, and would contradict those of docs/performance.md.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { FULL_PARTS, PROJECT_FOLDER } from './runs.ts';
 
-const FILE = join(PROJECT_FOLDER, 'test', 'test-full.md');
+const FILE = join(PROJECT_FOLDER, '.stack', 'test-full.md');
 const HEAD =
   '# The full run of the tests\n\nEach section is the last run of `npm run test:full -- <part>`.\n';
 export const NOT_RUN = 'This part has not run yet.';
@@ -30,10 +30,10 @@ export function readCommit(): string {
   return spawnSync('git', args, { cwd: PROJECT_FOLDER, encoding: 'utf8' }).stdout?.trim() || 'unknown';
 }
 
-export const readReport = (): string => readFileSync(FILE, 'utf8');
-
 export function writeSection(part: string, result: PartResult): void {
-  writeFileSync(FILE, withSection(readReport(), part, result));
+  const report = existsSync(FILE) ? readFileSync(FILE, 'utf8') : '';
+  mkdirSync(dirname(FILE), { recursive: true });
+  writeFileSync(FILE, withSection(report, part, result));
 }
 
 export function sectionIn(report: string, part: string): string {
