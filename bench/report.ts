@@ -118,7 +118,7 @@ export function monthEndText(roofs: number, month: MonthResult): string[] {
   return [
     stepText(roofs, { name: 'whole month', cost: totalOf(month) }),
     `${figure(toPush(month), 1)} times the push's processor time; the database grew by ${figure(month.addedBytes / 1024 / roofs, 1)} KB a roof`,
-    `slowest page: ${pageText(slowestOf(month.pages))}`,
+    `slowest complete page: ${pageText(slowestOf(month.pages))}`,
   ];
 }
 
@@ -202,7 +202,7 @@ function companyTargets(bySize: readonly CompanyResult[]): string[][] {
       : [['rows read, later month to first', '≤ 1.3', worstText(byAgeGrowth)]]),
     ...oldCompanyTargets(large),
     [
-      'slowest page',
+      'slowest first answer of a page',
       `≤ ${grouped(PAGE_MS_MAX)} ms`,
       `${figure(Math.max(...pages.map(firstAnswerMsOf)), 0)} ms`,
     ],

@@ -7,7 +7,6 @@ import {
   cellsOf,
   figure,
   jobRows,
-  missesOf,
   pagesOf,
   pushSpeedSteps,
   sortedBySize,
@@ -68,7 +67,6 @@ export function reportOf(result: BenchResult): string[] {
   return [
     headOf(`${database}, ${settings}`),
     tableOf(summaryRows(result, { withTargets: false })),
-    ...missesOf(result).map((miss) => `- ${miss}`),
     ...(largest === undefined ? [] : companyOf(largest)),
     ...(pushSpeed === null ? [] : [stepTable(pushSpeed.stations, 'yardsticks', pushSpeedSteps(pushSpeed))]),
   ];
