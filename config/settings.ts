@@ -180,7 +180,7 @@ const work = {
   ROOFTALLY_PRESENCE_LOCK: flag()
     .default(true)
     .describe(
-      'Whether a worker or scheduler holds a named lock in MySQL, by which [a crash or a freeze is noticed at once](failed-work.md#after-a-crash). Switch it off in all processes if several servers accept writes.',
+      'Whether a worker or scheduler holds a named lock in MySQL, by which [a crash or a freeze is noticed at once](failed-work.md#after-a-crash). Switch it off in all processes if a proxy ends or shares sessions.',
     ),
   ROOFTALLY_SLOT_LEASE_MS: leaseDuration(
     5_000,
