@@ -141,7 +141,7 @@ describe('rent plans: entering, and the job', () => {
       '100.00 true',
       '90.00 false',
     ]);
-    const manual = readFileSync(new URL('../../docs/operations/release-notices.md', import.meta.url), 'utf8');
+    const manual = readFileSync(new URL('../../docs/operations/releases/0.6.0.md', import.meta.url), 'utf8');
     const detached = await desk.world.store.many(plain(/```sql\n([^`]+from_plan[^`]+)```/.exec(manual)![1]!));
     expect(JSON.stringify(detached)).to.include(`"${NOW}"`).and.include('"90.00"');
   });
