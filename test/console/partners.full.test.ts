@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { LOOPBACK, startCallbackReceiver } from '../events/receiver.ts';
 import { listAudit } from '../support/api/control-plane.ts';
 import { findAccessibilityProblems } from '../support/browser/accessibility.ts';
+import { applyAnswers } from '../support/browser/apply-answers.ts';
 import {
   type ConsoleWorld,
   settle,
@@ -390,6 +391,7 @@ describe('console: partners', () => {
     await assign('农户', 'Household');
     // The other name column is now unread, and is asked about (IMP-37).
     await page.getByText('No, or the row already has the change: import').first().click();
+    await applyAnswers(page);
     await page.getByLabel('Reason', { exact: true }).fill('New roofs');
     await page.getByRole('button', { name: 'Confirm import' }).click();
     await page.getByText('Imported 1 row.').waitFor();
