@@ -276,14 +276,12 @@ describe('console: the first months of a new company', () => {
     const undecided = STATIONS[299]!;
     await upload(partnerBills(AUGUST, STATIONS, undecided));
     await page.getByRole('radiogroup', { name: '暂缓发放' }).waitFor();
-    await page
-      .getByRole('row')
-      .filter({ hasText: undecided.theirs })
-      .getByText('拒绝', { exact: true })
-      .waitFor();
+    const undecidedRow = page.getByRole('row').filter({ hasText: undecided.theirs });
+    await undecidedRow.getByText('待回答', { exact: true }).waitFor();
     await expectAccessible();
     await choose('“暂缓发放”读作', '冻结金额');
     await page.getByRole('columnheader', { name: '冻结金额' }).waitFor();
+    await undecidedRow.getByText('拒绝', { exact: true }).waitFor();
     await confirmImport('299 行，共 ¥41,112.50');
     const [refusedRows] = await Promise.all([page.waitForEvent('download'), link('下载被拒绝的行').click()]);
     expect(refusedRows.suggestedFilename()).to.match(/^被拒绝的行.*\.xlsx$/);
