@@ -408,7 +408,7 @@ describe('console', () => {
         const scrolled = page.evaluate(
           'new Promise((resolve) => addEventListener("scrollend", () => resolve(null)))',
         );
-        await page.locator('.funnel').getByRole('button', { name: '449', exact: true }).last().click();
+        await page.locator('.funnel').getByRole('button', { name: '455', exact: true }).last().click();
         await scrolled;
         const heading = page.getByText('Bills: Ready to select for payment', { exact: true });
         const { y, height } = (await page.locator('.shell > header').boundingBox())!;
