@@ -2,7 +2,7 @@
 
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { App, Checkbox, Flex, Pagination, Progress, Table, type TableProps } from 'antd';
-import { type ReactNode, useState } from 'react';
+import { memo, type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import {
   ACCOUNT_WARNINGS,
@@ -157,7 +157,8 @@ export function ApproveAccounts({ filters, ofImport, atLeast = 1, otherwise = nu
   );
 }
 
-function Whose({ accounts, numbers, phones }: WaitingAccounts) {
+/** The progress of an approval must not draw these rows again. */
+const Whose = memo(function Whose({ accounts, numbers, phones }: WaitingAccounts) {
   const { bankAccounts: words } = useTexts();
   const columns: TableProps<BankAccount>['columns'] = [
     {
@@ -212,7 +213,7 @@ function Whose({ accounts, numbers, phones }: WaitingAccounts) {
       />
     </>
   );
-}
+});
 
 export function RejectAll({
   id,
