@@ -12,6 +12,7 @@ import {
 import { daysAgo, sendToBank } from '../payments/results/two-months.ts';
 import { applyAnswers } from '../support/browser/apply-answers.ts';
 import { signIn } from '../support/browser/console-world.ts';
+import { openOptions } from '../support/browser/options.ts';
 import { closeContexts, getBrowser } from '../support/browser/shared-browser.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { startTestSystem, type TestSystem, until } from '../support/system/rooftally.ts';
@@ -91,7 +92,7 @@ describe('console: previews of result files', function () {
     await drop(page, { '两批.csv': resultFile([split.rows[0]!, split.rows[2]!]) });
     await page.getByText('可在账号、金额和日期与文件相符的批次中选择').waitFor();
     await page.getByRole('combobox', { name: '批次' }).click();
-    const options = page.locator('.ant-select-item-option');
+    const options = openOptions(page);
     await options.first().waitFor();
     expect((await options.allTextContents()).map((text) => /\d+/.exec(text)![0])).to.deep.equal(['1', '3']);
   });
@@ -104,7 +105,7 @@ describe('console: previews of result files', function () {
     const { id } = (await treasury.get('/imports')).items[0]!;
     const [row] = (await treasury.get(`/imports/${id}/rows`)).items;
     expect(row!.message).to.contain('“甲项”), assign that column');
-    await page.locator('.ant-select-item-option', { hasText: '甲项 · Z7' }).click();
+    await openOptions(page, '甲项 · Z7').click();
     await page.getByRole('radio', { name: '还没有最终结果' }).waitFor();
   });
 
@@ -219,8 +220,9 @@ describe('console: previews of result files', function () {
   it('IMP-22 a refused file of bills leaves the list when results are uploaded', async () => {
     const page = await openImport('Lin', '?kind=bills');
     await drop(page, { '旧账单.csv': '合作方站号,账期,租金\nNO-SUCH,2026-13,x' });
-    await page.getByRole('combobox', { name: '合作方', exact: true }).click();
-    await page.locator('.ant-select-item-option').first().click();
+    // The page has a field of the same name, until the list of files replaces it.
+    await page.locator('.dropped-file').getByRole('combobox', { name: '合作方', exact: true }).click();
+    await openOptions(page).first().click();
     await page.getByRole('link', { name: '旧账单.csv' }).waitFor();
     await page.getByText('1 个文件还不能导入').waitFor();
     await page.reload();
