@@ -29,6 +29,19 @@ describe('reports: one set of figures', function () {
     if (HAS_FIXED_SEED) expect(taken).to.include.members(REQUIRED);
   });
 
+  it('RPT-11 HIS-3 an order moves no rent between companies when a partly paid month has stayed with the former one', async () => {
+    const steps = [
+      { kind: 'earlierPayment', month: 9, choice: 27 },
+      { kind: 'move', month: 9, choice: 57 },
+      { kind: 'pay', month: 9, choice: 49 },
+    ] as const;
+    const taken = await playAndCompare({
+      ...{ paymentBasis: 'PROPOSAL', paymentCycle: 'LAST_QUARTER', opening: -50 },
+      ...{ bills: [55, 8, 14, 25], steps: [...steps] },
+    });
+    expect(taken).to.deep.equal(steps.map(({ kind }) => kind));
+  });
+
   it('RPT-11 INB-4 while batches are downloaded, withdrawn and answered, Today and the inbox have each transfer once', async () => {
     const taken: string[] = [];
     const size = { ...SIZE, runs: { short: 5, full: 100 }, runsMin: { short: 5, full: 20 } };

@@ -8,6 +8,7 @@ import { UNASKED_REASONS } from './owed-words.ts';
 import { type Earnings, type OwnedAmount, ownedAmount } from './rents.ts';
 import {
   billOf,
+  bookedCompanyOf,
   type DecidedItem,
   type Decision,
   isByRent,
@@ -114,9 +115,12 @@ export function listSources(books: RoofBooks, { debts, months }: Earnings): Cove
       .reduce((sum, { left }) => sum.plus(left), NOTHING);
     const notOrdered = maxOfZeroAnd(outstandingOf(bill).minus(underWay));
     const raise = lesserOf(notOrdered, raiseOf(bill));
+    // These amounts have the company that their order will have, so that the order does not change the allocation.
+    const projectCompanyId = bookedCompanyOf(books, bill);
+    const outstanding = (value: Amount) => ({ ...ownedAmount(books, bill, value), projectCompanyId });
     sources.push(
-      source(`rest ${bill.partnerBillId}`, 'NOT_ORDERED', ownedAmount(books, bill, notOrdered.minus(raise))),
-      source(`raise ${bill.partnerBillId}`, 'RAISE', ownedAmount(books, bill, raise)),
+      source(`rest ${bill.partnerBillId}`, 'NOT_ORDERED', outstanding(notOrdered.minus(raise))),
+      source(`raise ${bill.partnerBillId}`, 'RAISE', outstanding(raise)),
     );
   }
   for (const decision of books.decisions.filter(({ kind }) => kind !== 'WAIT'))

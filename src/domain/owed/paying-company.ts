@@ -6,7 +6,7 @@ import { isPayableStatus } from '../ledger/payment-status.ts';
 import type { CoverSource } from './cover-sources.ts';
 import type { OwedReason } from './owed-words.ts';
 import type { OwnedAmount } from './rents.ts';
-import { bookedCompanyOf, isByRent, type RoofBooks } from './roof-books.ts';
+import { bookedCompanyOf, isByRent, periodCompanyOf, type RoofBooks } from './roof-books.ts';
 
 /** Rent that a bill asks for, or that is in an order, is paid by the company of that bill. */
 export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: CoverSource): string {
@@ -16,7 +16,7 @@ export function payerOfBilledRent(books: RoofBooks, rent: OwnedAmount, source: C
   // it. That company will pay in the end, so the rent is shown under it already.
   const awaitsSplit =
     source.kind !== 'REPORTED' &&
-    source.projectCompanyId !== rent.projectCompanyId &&
+    periodCompanyOf(books, source) !== rent.projectCompanyId &&
     !isPayableStatus(source.bill!.paymentStatus);
   return awaitsSplit ? rent.projectCompanyId : bookedCompanyOf(books, source);
 }

@@ -8,10 +8,10 @@ import { ownerIn } from '../overview/roof-periods.ts';
 import { isActive } from '../stations/mapping-period.ts';
 import {
   billOf,
-  companyIn,
   isSameMonth,
   ourBillOf,
   type PartnerMonth,
+  periodCompanyOf,
   type RoofBooks,
   type RoofMapping,
 } from './roof-books.ts';
@@ -98,9 +98,9 @@ export function ownedAmount(
   { partnerOrgId, month }: PartnerMonth,
   value: Amount,
 ): OwnedAmount {
-  const mapping = books.mappings.find((one) => one.partnerOrgId === partnerOrgId) ?? books.mappings[0]!;
   const { ownerId } = ownerIn(books.owners, month);
-  return { partnerOrgId, month, ownerId, projectCompanyId: companyIn(mapping, month), amount: value };
+  const projectCompanyId = periodCompanyOf(books, { partnerOrgId, month });
+  return { partnerOrgId, month, ownerId, projectCompanyId, amount: value };
 }
 
 /**

@@ -205,12 +205,15 @@ export function companyIn(
   return changeAfter(mapping.companyChanges, month)?.formerCompanyId ?? mapping.projectCompanyId;
 }
 
+/** The project company that is now recorded for the month. */
+export function periodCompanyOf(books: RoofBooks, of: PartnerMonth): string {
+  return companyIn(mappingOf(books, of.partnerOrgId) ?? books.mappings[0]!, of.month);
+}
+
 /** The project company under which lists show the month, and which pays the outstanding amount of its bill (HIS-3). */
 export function bookedCompanyOf(books: RoofBooks, of: PartnerMonth): string {
   const kept = books.keptCompanies?.find((one) => isSameMonth(one, of));
-  return (
-    kept?.projectCompanyId ?? companyIn(mappingOf(books, of.partnerOrgId) ?? books.mappings[0]!, of.month)
-  );
+  return kept?.projectCompanyId ?? periodCompanyOf(books, of);
 }
 
 export function isSameMonth(one: PartnerMonth, other: PartnerMonth): boolean {
