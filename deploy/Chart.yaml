@@ -4,6 +4,6 @@ apiVersion: v2
 name: rooftally
 description: Settles household rooftop-solar income. MySQL and Redis are not part of this chart.
 type: application
-version: 0.8.0-dev
-appVersion: "0.8.0-dev"
+version: 0.8.0
+appVersion: "0.8.0"
 kubeVersion: ">=1.27.0-0"
