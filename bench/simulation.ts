@@ -69,6 +69,8 @@ export function simulateCore(): (stretch: Stretch) => void {
       return answer;
     };
     run().then((answer) => done(...answer), done);
+    // The store reads the statement from the driver's result, to see whether it has a deadline.
+    return { sql: text };
   };
   return (given) => {
     own(1);
