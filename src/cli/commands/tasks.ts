@@ -60,8 +60,8 @@ export function tasksCommand(): Command {
     .option(
       '--cut-off <month>',
       say({
-        en: 'last month, YYYY-MM (default: the current month)',
-        zh: '最后账期，YYYY-MM（默认：当前月份）',
+        en: 'last month, YYYY-MM (default: every month that can have a bill)',
+        zh: '最后账期，YYYY-MM（默认：所有可能有账单的账期）',
       }),
     )
     .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
