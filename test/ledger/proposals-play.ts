@@ -92,6 +92,8 @@ export class Play {
   readonly #random: Random;
   readonly #stations: Station[] = [];
   readonly #orders: Order[] = [];
+  /** The bills that were approved, and not excluded since. */
+  readonly #approved = new Set<Order['lines'][number]['bill']>();
   #partnerOrgId = '';
   #first = 0;
   #today = 0;
@@ -298,6 +300,8 @@ export class Play {
     });
     for (const { bill } of excluded) setVerdict(bill, 'UNQUALIFIED');
     await this.#release(order, excluded, 'excluded by the audit');
+    const disapproved = excluded.filter(({ bill }) => this.#approved.delete(bill));
+    for (const { bill } of order.lines) this.#approved.add(bill);
     const corrected = this.#random.chance(0.5) ? await this.#correctSome(0.5) : [];
     const passed = order.lines.filter(
       ({ station, bill }) => check(station, this.#today).get(bill) === 'PASSED',
@@ -325,6 +329,8 @@ export class Play {
       const reasons = [
         ...(corrected.some(isAt) ? ['UNUSUAL_RENT', 'OUR_BILL_CHANGED', 'OUR_BILLS_LATE'] : []),
         ...(excluded.some(isAt) ? ['MAY_BE_PAID', 'UNUSUAL_RENT'] : []),
+        // AUD-6: that month may have been the last approved bill, so our entries are now compared with another one.
+        ...(disapproved.some(isAt) ? ['OUR_BILL_CHANGED', 'OUR_BILLS_LATE'] : []),
       ];
       // A list without lines is refused, and stores no concern.
       if (status === 409) return reasons.length > 0;
