@@ -170,7 +170,12 @@ describe('kill -9 of an API process after it executed a request', function () {
 
   it('PAY-1 PAY-2 bills are selected and submitted once; a repeated submit is refused, and the first one continues', async () => {
     // A body without a filter selects all payable bills of the session.
-    const chosen = await killAndRepeat('select bills', `/payment-sessions/${sessionId}/bills`, {});
+    // The point has a stage, because the selection looks for work under way.
+    const chosen = await killAndRepeat(
+      'select bills bill-station',
+      `/payment-sessions/${sessionId}/bills`,
+      {},
+    );
     expect(chosen.status).to.equal(200);
     const again = await killAndRepeat(
       'start submit payment-submit',

@@ -102,8 +102,6 @@ const POINTS = [
   'create slots bill-station committed',
   'DELETE task_stop_request written',
   `UPDATE ${Tasks.text} written`,
-  'INSERT push_month written',
-  'INSERT open_push written',
   `UPDATE ${OpenPushes.text} written`,
   'complete push before commit',
   'complete push committed',
@@ -183,10 +181,7 @@ describe('kill -9 of a scheduler', function () {
     return body.pushId;
   }
 
-  /**
-   * Accepts a push that the scheduler must repair: it is missing in `open_push` and `push_month`, as if an older
-   * version had accepted it, and its tasks are due in an hour, as if the database's clock had been ahead.
-   */
+  /** Accepts a push that the scheduler must repair: its tasks are due in an hour, as if the clock had been ahead. */
   async function acceptPushToRepair(): Promise<string> {
     const pushId = await accept(pausedRoofs);
     await changeTasks(system.store, { pushId }, { nextExecuteTime: sql`NOW(3) + INTERVAL 1 HOUR` });

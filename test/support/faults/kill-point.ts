@@ -11,6 +11,7 @@ import { appendFileSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
 import { isStageName } from '../../../src/domain/tasks/stage.ts';
 import { SqlRunner } from '../../../src/store/db.ts';
+import { QUICK } from '../../../src/store/silent-connections.ts';
 import type { Statement } from '../../../src/store/statement.ts';
 import { Store } from '../../../src/store/store.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
@@ -31,7 +32,7 @@ interface Runner {
 const runner = SqlRunner.prototype as unknown as Runner;
 const runStatement = runner.run;
 runner.run = async function (statement, answer) {
-  if (this instanceof Store && answer === 'run') {
+  if (this instanceof Store && answer === 'run' && !isWriteProbe(statement)) {
     const result = await runStatement.call(this, statement, answer);
     passPoint(`${verbAndTableOf(statement)} written`);
     return result;
@@ -40,6 +41,11 @@ runner.run = async function (statement, answer) {
   if (stage !== undefined && !stageOf.has(this)) stageOf.set(this, String(stage));
   return runStatement.call(this, statement, answer);
 };
+
+/** Every five seconds, `isWritable` sends an UPDATE for the id 0, which changes nothing. */
+function isWriteProbe({ text }: Statement): boolean {
+  return text.endsWith(`push_id = 0 ${QUICK.text}`);
+}
 
 const insertRow = Store.prototype.insert;
 Store.prototype.insert = async function (statement) {
