@@ -12,9 +12,10 @@ import { flushCompileCache } from 'node:module';
 import { isStageName } from '../../../src/domain/tasks/stage.ts';
 import { SqlRunner } from '../../../src/store/db.ts';
 import { QUICK } from '../../../src/store/silent-connections.ts';
-import type { Statement } from '../../../src/store/statement.ts';
+import { type Statement, sql } from '../../../src/store/statement.ts';
 import { Store } from '../../../src/store/store.ts';
 import type { Transaction } from '../../../src/store/transaction.ts';
+import { Pushes } from '../database/tables.ts';
 
 const killAt = process.env.TEST_KILL_POINT ?? '';
 const signal = process.env.TEST_KILL_SIGNAL === 'SIGSTOP' ? 'SIGSTOP' : 'SIGKILL';
@@ -44,7 +45,7 @@ runner.run = async function (statement, answer) {
 
 /** Every five seconds, `isWritable` sends an UPDATE for the id 0, which changes nothing. */
 function isWriteProbe({ text }: Statement): boolean {
-  return text.endsWith(`push_id = 0 ${QUICK.text}`);
+  return text.endsWith(sql`${Pushes.pushId} = 0 ${QUICK}`.text);
 }
 
 const insertRow = Store.prototype.insert;
