@@ -19,6 +19,7 @@ import {
   isByRent,
   mappingOf,
   type PartnerMonth,
+  periodCompanyOf,
   type RoofBill,
   type RoofBooks,
   reachOf,
@@ -279,7 +280,7 @@ function planCut(books: RoofBooks, request: DecisionRequest, currentMonth: strin
   if (request.kind === 'CUT') return plan;
 
   const after = withDecision(books, { ...request, ...plan, id: 'new' });
-  const company = companyIn(mappingOf(books, bill.partnerOrgId)!, bill.month);
+  const company = periodCompanyOf(books, bill);
   const others = calculateAccounts(after)
     .accounts.flatMap(({ openItems }) => openItems)
     .filter((item) => item.reason === 'NOT_PROPOSED' && item.month <= reachOf(books, bill))
