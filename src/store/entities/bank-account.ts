@@ -4,11 +4,12 @@
  */
 import type { AccountKind, AccountStatus } from '../../domain/payees/bank-account.ts';
 import { code, createdAt, digest, id, instant, month, text } from './columns.ts';
-import { defineTable } from './define-table.ts';
+import { defineTable, UNMERGED_PAGES } from './define-table.ts';
 
 export const BankAccount = defineTable({
   name: 'BankAccount',
   tableName: 'bank_account',
+  comment: UNMERGED_PAGES,
   indexes: [
     { name: 'idx_bank_account_subject', properties: ['kind', 'subjectId', 'ownerId', 'id'] },
     { name: 'idx_bank_account_fingerprint', properties: ['fingerprint', 'warnings', 'status'] },

@@ -17,7 +17,7 @@ import {
   sumOfMoney,
   text,
 } from './columns.ts';
-import { defineTable } from './define-table.ts';
+import { defineTable, UNMERGED_PAGES } from './define-table.ts';
 
 /** The five amounts of a bill, with a prefix: `partnerSettlement`, `partnerRent`, and so on. */
 const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
@@ -30,6 +30,7 @@ const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: P
 export const IncomeDifference = defineTable({
   name: 'IncomeDifference',
   tableName: 'fi_monthly_income_difference',
+  comment: UNMERGED_PAGES,
   uniques: [{ name: 'uk_income_difference', properties: ['partnerOrgId', 'stationId', 'shareMonth'] }],
   indexes: [
     { name: 'idx_difference_project', properties: ['projectCompanyId', 'shareMonth'] },
@@ -98,6 +99,7 @@ export const ProjectIncomeDifference = defineTable({
 export const BillSnapshot = defineTable({
   name: 'BillSnapshot',
   tableName: 'fi_resident_income_payment_bill_dimension_snapshot',
+  comment: UNMERGED_PAGES,
   uniques: [{ name: 'uk_bill_snapshot', properties: ['partnerOrgId', 'platformStationId', 'billYearMonth'] }],
   indexes: [
     { name: 'idx_snapshot_list', properties: ['billYearMonth', 'partnerOrgId', 'id', 'paymentStatus'] },

@@ -33,7 +33,7 @@ import {
   text,
   touchedTime,
 } from './columns.ts';
-import { defineTable } from './define-table.ts';
+import { defineTable, UNMERGED_PAGES } from './define-table.ts';
 
 export const PartnerAccount = defineTable({
   name: 'PartnerAccount',
@@ -85,6 +85,7 @@ export const PartnerAccountLog = defineTable({
 export const PartnerBill = defineTable({
   name: 'PartnerBill',
   tableName: 'fi_customer_bill_partner',
+  comment: UNMERGED_PAGES,
   uniques: [{ name: 'uk_partner_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
     {
@@ -207,6 +208,7 @@ export const PlatformAccount = defineTable({
 export const PlatformBill = defineTable({
   name: 'PlatformBill',
   tableName: 'fi_customer_bill',
+  comment: UNMERGED_PAGES,
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
     { name: 'idx_platform_bill_touched', properties: ['customerAccountId', 'touchedTime', 'billYearMonth'] },

@@ -27,7 +27,7 @@ import { type CodedText, storedError, type TaskError } from '../../domain/tasks/
 import { sameText } from '../../domain/text.ts';
 import { assert } from '../../errors/errors.ts';
 import { createdAt, flag, id, instant, json, money, month, stateVersion, text } from './columns.ts';
-import { defineTable } from './define-table.ts';
+import { defineTable, UNMERGED_PAGES } from './define-table.ts';
 
 export const PaymentOrderTable = defineTable({
   name: 'PaymentOrder',
@@ -314,6 +314,7 @@ export const OrderBill = defineTable({
 export const BillLock = defineTable({
   name: 'BillLock',
   tableName: 'fi_resident_income_payment_bill_lock',
+  comment: UNMERGED_PAGES,
   uniques: [{ name: 'uk_bill_lock_key', properties: ['lockKey'] }],
   indexes: [
     { name: 'idx_bill_lock_station', properties: ['platformStationId', 'billYearMonth', 'lockStatus'] },

@@ -102,6 +102,7 @@ import { Migration20270612FinalReasons } from './20270612-final-reasons.ts';
 import { Migration20270620TokenDuties } from './20270620-token-duties.ts';
 import { Migration20270621StoppedTasks } from './20270621-stopped-tasks.ts';
 import { Migration20270625RecentRows } from './20270625-recent-rows.ts';
+import { Migration20270626UnmergedLists } from './20270626-unmerged-lists.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -206,4 +207,5 @@ export const migrations = [
   Migration20270620TokenDuties,
   Migration20270621StoppedTasks,
   Migration20270625RecentRows,
+  Migration20270626UnmergedLists,
 ];
