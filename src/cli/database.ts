@@ -2,8 +2,10 @@
 import { type Config, readDatabaseConfig } from '../../config/config.ts';
 import { givenServers } from '../../config/local-config.ts';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
+import { andOthers } from '../domain/text.ts';
 import { Failure } from '../errors/errors.ts';
-import { closeStore, type OpenOptions, openStore } from '../store/open-store.ts';
+import { isMissingTableOrColumn } from '../store/backups/whole-database.ts';
+import { closeStore, listPendingMigrations, type OpenOptions, openStore } from '../store/open-store.ts';
 import type { Store } from '../store/store.ts';
 import { findRunning } from './client/find-running.ts';
 import type { DataOptions } from './data-folder.ts';
@@ -24,9 +26,23 @@ export async function withStore<T>(
   );
   try {
     return await work(store);
+  } catch (error) {
+    if (isMissingTableOrColumn(error)) await requireCurrentSchema(store);
+    throw error;
   } finally {
     await closeStore(store);
   }
+}
+
+/** @throws Failure `SCHEMA_BEHIND` */
+export async function requireCurrentSchema(store: Store): Promise<void> {
+  const pending = await listPendingMigrations(store);
+  if (pending.length === 0) return;
+  const others = andOthers(pending.length, 1, '项迁移');
+  throw new Failure('SCHEMA_BEHIND', {
+    en: `${pending[0]}${others.en} not applied yet. Run: rooftally migrate`,
+    zh: `${pending[0]}${others.zh || ' '}尚未执行，请运行：rooftally migrate`,
+  });
 }
 
 /**

@@ -11,6 +11,7 @@ import { expect } from 'chai';
 import { doctorCommand } from '../../src/cli/commands/doctor.ts';
 import { migrateCommand } from '../../src/cli/commands/migrate.ts';
 import { serveCommand } from '../../src/cli/commands/serve.ts';
+import { usersCommand } from '../../src/cli/commands/users.ts';
 import { findFreePort, isFree } from '../../src/stack/ports.ts';
 import { SqlRunner } from '../../src/store/db.ts';
 import { renumberInstallation } from '../../src/store/installation/claim-installation.ts';
@@ -18,6 +19,7 @@ import { findInstallation } from '../../src/store/installation/installations.ts'
 import { sql } from '../../src/store/statement.ts';
 import { RELEASE } from '../../src/telemetry/release.ts';
 import { openTestStore, type TestStore } from '../support/database/database.ts';
+import { createDatabase, onServer } from '../support/database/kept-databases.ts';
 import { eventually } from '../support/engine/engine.ts';
 import { TEST_KEYS_SETTING } from '../support/rows/payees.ts';
 import { getStack } from '../support/run/servers.ts';
@@ -55,6 +57,15 @@ describe('the commands renumber, migrate, doctor and serve', () => {
     DATABASE_URL: testStore.databaseUrl,
     REDIS_URL: getStack().redisUrl,
     ROOFTALLY_SECRET_KEYS: TEST_KEYS_SETTING,
+  });
+
+  it('a command that needs a table of a missing migration says to migrate', async () => {
+    const name = await onServer(getStack().databaseUrl, createDatabase);
+    const DATABASE_URL = Object.assign(new URL(getStack().databaseUrl), { pathname: `/${name}` }).href;
+    const error = await runCommand(usersCommand(), 'list', { DATABASE_URL }).catch((thrown) => thrown);
+    await onServer(getStack().databaseUrl, (server) => server.query(`DROP DATABASE ${name}`));
+    expect(error).to.have.property('code', 'SCHEMA_BEHIND');
+    expect(error.message).to.match(/^\S+ and \d+ more not applied yet\. Run: rooftally migrate$/);
   });
 
   it('doctor names a missing migration and continues; migrate runs it, and numbers an empty database', async () => {

@@ -12,11 +12,10 @@ import { checkRedis, openRedis } from '../../engine/leases/redis.ts';
 import { hideCredentials } from '../../errors/error-text.ts';
 import { Failure } from '../../errors/errors.ts';
 import { requireAllowedRelease } from '../../store/installation/releases.ts';
-import { listPendingMigrations } from '../../store/open-store.ts';
 import { readIsolationLevel } from '../../store/schema-check.ts';
 import { AS, sql } from '../../store/statement.ts';
 import { RELEASE } from '../../telemetry/release.ts';
-import { type DatabaseAddress, withStore } from '../database.ts';
+import { type DatabaseAddress, requireCurrentSchema, withStore } from '../database.ts';
 import { reportFailed, reportPassed } from '../output/check-result.ts';
 import { errorLine } from '../output/error-line.ts';
 import { type JsonOptions, jsonOption } from '../output/json-option.ts';
@@ -117,14 +116,9 @@ function databaseVersion(config: Config): Promise<string> {
   });
 }
 
-/** @throws Failure `SCHEMA_BEHIND` */
-export async function schemaState(config: DatabaseAddress): Promise<string> {
-  const pending = await withStore(config, listPendingMigrations);
-  if (pending.length === 0) return say({ en: 'up to date', zh: '已是最新' });
-  throw new Failure('SCHEMA_BEHIND', {
-    en: `${pending.join(', ')} not applied yet. Run: rooftally migrate`,
-    zh: `${pending.join('、')} 尚未执行，请运行：rooftally migrate`,
-  });
+async function schemaState(config: DatabaseAddress): Promise<string> {
+  await withStore(config, requireCurrentSchema);
+  return say({ en: 'up to date', zh: '已是最新' });
 }
 
 async function redisState(config: Config): Promise<string> {

@@ -7,12 +7,11 @@ import { Failure } from '../../errors/errors.ts';
 import { requireAllowedRelease } from '../../store/installation/releases.ts';
 import type { SecretKey } from '../../store/secret-box.ts';
 import { type DataOptions, dataFolderOf, dataOption, findStartState } from '../data-folder.ts';
-import { type DatabaseAddress, withStore } from '../database.ts';
+import { type DatabaseAddress, requireCurrentSchema, withStore } from '../database.ts';
 import { giveUpAndList } from '../lost-keys.ts';
 import { print } from '../output/print.ts';
 import { say } from '../output/say.ts';
 import { withStoppedFolder } from '../stopped-folder.ts';
-import { schemaState } from './doctor.ts';
 import { chooseTarget, keysOfFolder } from './rotate-key.ts';
 
 export function giveUpKeyCommand(): Command {
@@ -37,7 +36,7 @@ export function giveUpKeyCommand(): Command {
 
 async function giveUp(names: readonly string[], options: DataOptions & { yes?: true }): Promise<void> {
   const giveUpIn = async (database: DatabaseAddress, keys: readonly SecretKey[], mayRun: boolean) => {
-    await schemaState(database);
+    await withStore(database, requireCurrentSchema);
     await withStore(database, async (store) => {
       await requireAllowedRelease(store);
       store.secretKeys = keys;

@@ -9,12 +9,16 @@ const UNFINISHED = 'unfinished_restore';
 const MISSING_TABLE_OR_COLUMN: ReadonlySet<unknown> = new Set([1146, 1054]);
 const leader = alias(SchedulerLeader);
 
+export function isMissingTableOrColumn(error: unknown): boolean {
+  return MISSING_TABLE_OR_COLUMN.has((error as { errno?: number }).errno);
+}
+
 /** No rows, if the statement names a table or column that the database does not have yet. */
 export async function orNoneIfOlder<Row>(reading: Promise<Row[]>): Promise<Row[]> {
   try {
     return await reading;
   } catch (error) {
-    if (MISSING_TABLE_OR_COLUMN.has((error as { errno?: number }).errno)) return [];
+    if (isMissingTableOrColumn(error)) return [];
     throw error;
   }
 }
