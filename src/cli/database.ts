@@ -41,7 +41,7 @@ export async function requireCurrentSchema(store: Store): Promise<void> {
   const others = andOthers(pending.length, 1, '项迁移');
   throw new Failure('SCHEMA_BEHIND', {
     en: `${pending[0]}${others.en} not applied yet. Run: rooftally migrate`,
-    zh: `${pending[0]}${others.zh || ' '}尚未执行，请运行：rooftally migrate`,
+    zh: `尚未执行：${pending[0]}${others.zh}。请运行：rooftally migrate`,
   });
 }
 
