@@ -55,6 +55,8 @@ describe('control: number of rows that lists read', () => {
       return columns({ index, partner: isOld ? oldest : other, month });
     });
     await insertRows(testStore.store, table, rows);
+    // MySQL would renew the statistics by itself, but up to some seconds later.
+    await testStore.store.many(sql`ANALYZE TABLE ${table}`);
   };
 
   const readsOf = async (path: string) => {
