@@ -222,6 +222,22 @@ async function listMonths(
   return months;
 }
 
+/** MySQL prepares a list's conditions again for each month, which costs more than this look-up if they are long. */
+async function keepMonthsOfPartner(
+  db: Db,
+  { month, partnerOrgId, inListOrder }: BillKeys,
+  partner: string,
+  months: readonly string[],
+): Promise<readonly string[]> {
+  if (months.length <= 1) return months;
+  const probes = months.map(
+    (one) => sql`(SELECT ${month.as('month')} FROM ${inListOrder}
+      WHERE ${month} = ${one} AND ${partnerOrgId} = ${partner} LIMIT 1)`,
+  );
+  const found = await db.many(joined<{ readonly month: string }>(probes, ' UNION ALL '));
+  return months.filter((one) => found.some((row) => row.month === one));
+}
+
 /**
  * Reads one range of the index for each month, several months in a statement. With one range for all months, MySQL
  * would also read the rows of all other partners.
@@ -235,7 +251,7 @@ async function findKeysOfPartner(
   { after: cursor, limit }: BillPageRequest,
 ): Promise<BillCursor[]> {
   const { month, partnerOrgId, id, inListOrder } = source;
-  const months = await listMonths(db, source, filter, cursor);
+  const months = await keepMonthsOfPartner(db, source, partner, await listMonths(db, source, filter, cursor));
   const found: BillCursor[] = [];
   for (const some of inSteps(months, MONTHS_AT_ONCE)) {
     if (found.length > limit) break;
