@@ -12,6 +12,8 @@ import { PassThrough, Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import readXlsx from 'read-excel-file/node';
 import { fromBufferPromise } from 'yauzl';
@@ -31,10 +33,20 @@ const FORMULA = '=HYPERLINK("http://x","杨")';
 const LONG_NO = '123456789012345678';
 const ROWS = sizeOf({ short: 5_000, full: 500_000 });
 /**
- * The additional memory that an export may use. At the full size, a server that holds the whole list would need far
- * more. At the short size, the figure would only show when the garbage collector runs.
+ * The additional memory that an export may hold. At the full size, a server that holds the whole list would need far
+ * more.
  */
-const GROWTH_MAX_BYTES = 150 * 2 ** 20;
+const GROWTH_MAX_BYTES = 30 * 2 ** 20;
+/** The memory is measured whenever so many more bytes have arrived. */
+const MEASURED_EVERY_BYTES = 2 ** 20;
+
+/** Resident memory would mostly show garbage, because a test's process lacks the launcher's limits for it. */
+function heldBytes(): number {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc')();
+  const { heapUsed, external } = process.memoryUsage();
+  return heapUsed + external;
+}
 
 const NOTES = { en: 'notes', zh: '备注' };
 
@@ -406,17 +418,20 @@ describe('control: exports', () => {
       await insertRows(testStore.store, Differences, rows);
     }
     for (const format of ['csv', 'xlsx']) {
-      const before = process.memoryUsage().rss;
-      let peak = 0;
+      const before = heldBytes();
+      const growths: number[] = [];
       let bytes = 0;
       let lines = 0;
       const answer = await download(`/differences?billYearMonth=2025-01&format=${format}`);
       for await (const piece of answer.body!) {
         bytes += piece.length;
         if (format === 'csv') for (const byte of piece) if (byte === 10) lines += 1;
-        peak = Math.max(peak, process.memoryUsage().rss - before);
+        if (FULL_RUN && bytes > growths.length * MEASURED_EVERY_BYTES) growths.push(heldBytes() - before);
       }
-      if (FULL_RUN) expect(peak, format).to.be.below(GROWTH_MAX_BYTES);
+      if (FULL_RUN) {
+        expect(growths, format).to.have.length.above(5);
+        expect(Math.max(...growths), format).to.be.below(GROWTH_MAX_BYTES);
+      }
       if (format === 'csv') expect(lines).to.equal(ROWS + 1);
       else expect(bytes).to.be.greaterThan(ROWS);
     }
