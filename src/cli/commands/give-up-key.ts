@@ -36,8 +36,8 @@ export function giveUpKeyCommand(): Command {
 
 async function giveUp(names: readonly string[], options: DataOptions & { yes?: true }): Promise<void> {
   const giveUpIn = async (database: DatabaseAddress, keys: readonly SecretKey[], mayRun: boolean) => {
-    await withStore(database, requireCurrentSchema);
     await withStore(database, async (store) => {
+      await requireCurrentSchema(store);
       await requireAllowedRelease(store);
       store.secretKeys = keys;
       const inUse = mayRun ? await findKeyInUse(store, names) : null;
