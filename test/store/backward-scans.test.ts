@@ -24,12 +24,11 @@ describe('store: lists that are read backwards', () => {
 
   it('CON-3 InnoDB does not merge the pages of a list whose rows change in bulk', async () => {
     const { store } = testStore;
-    const { version } = await store.one(plain('SELECT VERSION() version'));
+    const { version } = await store.one(plain<{ version: string }>('SELECT VERSION() version'));
     const views = `information_schema.${/MariaDB/.test(version) ? 'innodb_sys' : 'innodb'}`;
-    const unmerged = await store.many(
-      plain(`SELECT i.name name FROM ${views}_indexes i JOIN ${views}_tables t USING (table_id)
-              WHERE SUBSTRING_INDEX(t.name, '/', 1) = DATABASE() AND i.merge_threshold = 1`),
-    );
+    const query = `SELECT i.name name FROM ${views}_indexes i JOIN ${views}_tables t USING (table_id)
+                    WHERE SUBSTRING_INDEX(t.name, '/', 1) = DATABASE() AND i.merge_threshold = 1`;
+    const unmerged = await store.many(plain<{ name: string }>(query));
     expect(unmerged.map((index) => index.name)).to.include.members(LIST_INDEXES);
   });
 });
