@@ -114,9 +114,11 @@ describe('recovery without waiting for leases', function () {
     return rescued;
   }
 
-  async function pushAll(): Promise<string> {
+  const pushAll = () => pushStations([...roofs.stations.keys()]);
+
+  async function pushStations(indexes: readonly number[]): Promise<string> {
     rent += 1;
-    const stations = roofs.pushOf(() => ({ rent: `${rent}.00` }));
+    const stations = roofs.pushOf(() => ({ rent: `${rent}.00` }), indexes);
     const { status, body } = await push(system.url, roofs.partner.key, stations);
     expect(status).to.equal(202);
     return body.pushId;
@@ -290,8 +292,10 @@ describe('recovery without waiting for leases', function () {
       await eventually('the lock is on a new connection', hasMoved, soon);
       for (const address of [system.url, ...processes.map((one) => one.address)])
         await eventually(`${address} is ready`, async () => (await fetch(`${address}/readyz`)).ok, soon);
-      // A request that still meets a silent connection gets 503, and is sent again.
-      const pushId = await eventually('a push is accepted', () => pushAll().catch(() => null), soon);
+      // A request that still meets a silent connection gets 503, and is sent again. The push is small, because the
+      // deadline is for the recovery: on a busy machine, the work on all stations alone takes longer.
+      const pushFew = () => pushStations([0, 1, 2]).catch(() => null);
+      const pushId = await eventually('a push is accepted', pushFew, soon);
       const ask = () => untilDone(system.url, roofs.partner.key, pushId, soon.deadlineMs).catch(() => null);
       expect((await eventually('a scheduler has completed it', ask, soon)).state).to.equal('COMPLETE');
     });
