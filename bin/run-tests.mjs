@@ -1,7 +1,7 @@
 // Runs the tests (docs/development/tests.md): first the checks of the run, and then its files in lanes.
 //
 //   (nothing)         `npm test`
-//   --system          `npm run test:system`; with --half=1 or --half=2, one half of it
+//   --system          `npm run test:system`; with --half=1 or --half=2, half of all system tests, also the long ones
 //   --full [part…]    `npm run test:full`; each part writes its section of .stack/test-full.md
 //   --unit            `npm run test:unit`: the files of `npm test` that need neither a server nor a browser
 //   --quick           `npm run test:quick`: the types, and the unit tests
@@ -19,7 +19,7 @@ import { dropWithoutBrowser } from './test/browser.ts';
 import { reportCoverage, startCoverage } from './test/coverage.mjs';
 import { printSum, runInLanes } from './test/lanes.mjs';
 import { readCommit, writeSection } from './test/report.ts';
-import { CHECKS, FULL_PARTS, filesOf, isCi, MAIN, SYSTEM, suiteOf } from './test/runs.ts';
+import { CHECKS, FULL_PARTS, filesOf, isCi, MAIN, SHORT_SYSTEM, SYSTEM, suiteOf } from './test/runs.ts';
 import { findServerProblem } from './test/servers.ts';
 import { halfOf, readTimes, slowestFirst, writeTimes } from './test/times.ts';
 import { isUnitTest } from './test/unit-tests.ts';
@@ -75,7 +75,8 @@ function readArguments(args) {
 function chooseRun({ mode, paths, half, mochaArgs }) {
   const named = (paths.length > 0 ? paths : ['test']).flatMap(filesIn);
   const narrowed = (run, files) => ({ ...run, files: files.filter((file) => named.includes(file)) });
-  if (mode === '--system') return narrowed(SYSTEM, half ? halfOf(SYSTEM, half, readTimes()) : SYSTEM.files);
+  if (half) return narrowed(SYSTEM, halfOf(SYSTEM, half, readTimes()));
+  if (mode === '--system') return paths.length > 0 ? narrowed(SYSTEM, SYSTEM.files) : SHORT_SYSTEM;
   if (mode === '--unit' || mode === '--quick' || (mode === '--watch' && paths.length === 0))
     return {
       ...narrowed(MAIN, MAIN.files.filter(isUnitTest)),
@@ -96,20 +97,23 @@ function filesIn(path) {
 }
 
 async function runFull(request) {
-  process.env.ROOFTALLY_TEST_FULL = '1';
+  const runAtItsSize = (run) => {
+    process.env.ROOFTALLY_TEST_FULL = run.isFull ? '1' : '0';
+    return runTests(run, request);
+  };
   const results = [];
   if (request.paths.length > 0) {
     const files = request.paths.flatMap(filesIn);
     const isAlone = (file) =>
       Object.values(FULL_PARTS).some((part) => part.lanes === 1 && part.files.includes(file));
     const lanes = files.some(isAlone) ? 1 : SYSTEM.lanes;
-    results.push(await runTests({ checks: [], files, lanes, isFull: true }, request));
+    results.push(await runAtItsSize({ checks: [], files, lanes, isFull: true }));
   }
   const isWhole = request.paths.length + request.parts.length === 0;
   for (const part of isWhole ? Object.keys(FULL_PARTS) : request.parts) {
     console.log(`\n── Part ${part}`);
     const [commit, startedMs] = [readCommit(), Date.now()];
-    const result = await runTests(FULL_PARTS[part], request);
+    const result = await runAtItsSize(FULL_PARTS[part]);
     if (result.isWhole) writeSection(part, { ...result, commit, durationMs: Date.now() - startedMs });
     results.push(result);
     if (result.isInterrupted || result.lacksServers) break;

@@ -46,13 +46,46 @@ export const MAIN: Run = {
   isFull: false,
 };
 
-/** `npm run test:system`. Its tests often wait, so three lanes keep two cores busy. */
+/** All system tests. They often wait, so three lanes keep two cores busy. */
 export const SYSTEM: Run = {
   // Without the build, the first browser test would spend its time limit on it.
   checks: [['build:console'], ['types']],
   files: ALL_FILES.filter((file) => suiteOf(file) === 'system'),
   lanes: 3,
   isFull: false,
+};
+
+/** The costly system tests that `npm run test:system` leaves out. docs/development/tests.md says which may be here. */
+const LONG: Run = {
+  ...SYSTEM,
+  checks: [['build:console']],
+  files: filesOfAll([
+    // Walks through the browser. Their money stories also have tests without one.
+    'console/{company,first-day,proposals}.system',
+    '{household-events,ledger,payees,register}/console.system',
+    '{imports,ledger,overview,owed,partners,pushes,stations}/**/*-console.system',
+    'payments/{overpayments,results,selection}/*-console.system',
+    'payments/lists/{list-preview,paying-to-payees,payment-list}-console.system',
+    '{examples,reports}/company.system',
+    'overview/month-steps.system',
+    'rent-plans/bill-page.system',
+    // Properties on the database. Their counterexamples are example tests.
+    'chain/{any-order,combined-stages}.property',
+    'ledger/proposals.property',
+    'payments/audit/changes.property.system',
+    'reports/same-figures.property',
+    'stations/{ledger-export,review/random-words}.property',
+    // Rows that are read among many, and the start of a data folder.
+    'api/large-lists.system',
+    'growth/*.system',
+    'start/start-command.system',
+  ]),
+};
+
+/** `npm run test:system`. */
+export const SHORT_SYSTEM: Run = {
+  ...SYSTEM,
+  files: SYSTEM.files.filter((file) => !LONG.files.includes(file)),
 };
 
 /** `npm run test:full`. A part with one lane measures time, or the memory of the tests' own process. */
@@ -72,6 +105,7 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
   ]),
   imports: fullPart(1, ['imports/large.full', 'stations/large-imports.full', 'files/limits.full']),
   lists: fullPart(1, ['bulk/large.full', 'api/{exports,large-lists}.system', 'payments/locks/large.system']),
+  long: LONG,
   operation: fullPart(3, [
     '{backups,events,examples,growth,inspection,messages,releases,start,telemetry}/*.full',
     'examples/story.system',
@@ -100,10 +134,13 @@ export const FULL_PARTS: Readonly<Record<string, Run>> = {
   transfers: fullPart(1, ['growth/transfers.system', 'payments/lists/list-payments.system']),
 };
 
-/** @param patterns of files in `test/`, without `.test.ts` */
 function fullPart(lanes: number, patterns: readonly string[]): Run {
-  const files = [...new Set(patterns.flatMap((pattern) => filesOf(`test/${pattern}.test.ts`)))];
-  return { checks: [['build:console']], files, lanes, isFull: true };
+  return { checks: [['build:console']], files: filesOfAll(patterns), lanes, isFull: true };
+}
+
+/** @param patterns of files in `test/`, without `.test.ts` */
+function filesOfAll(patterns: readonly string[]): string[] {
+  return [...new Set(patterns.flatMap((pattern) => filesOf(`test/${pattern}.test.ts`)))];
 }
 
 /** A file's name says which run has it. The full run also repeats files of the others. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { dropWithoutBrowser } from '../../bin/test/browser.ts';
 import { NOT_RUN, sectionIn, withSection } from '../../bin/test/report.ts';
-import { FULL_PARTS, filesOf, MAIN, SYSTEM } from '../../bin/test/runs.ts';
+import { FULL_PARTS, filesOf, MAIN, SHORT_SYSTEM, SYSTEM } from '../../bin/test/runs.ts';
 import { halfOf, readTimes, slowestFirst } from '../../bin/test/times.ts';
 import { isUnitTest } from '../../bin/test/unit-tests.ts';
 import { parseOperatingSystem } from '../../src/stack/operating-system.ts';
@@ -23,6 +23,10 @@ describe('architecture: the runs of the tests', () => {
     expect(halves.flat()).to.have.members([...SYSTEM.files]);
   });
 
+  it('each system test is either in the short run or in the full run’s part `long`', () => {
+    expect([...SHORT_SYSTEM.files, ...FULL_PARTS.long!.files]).to.have.members([...SYSTEM.files]);
+  });
+
   it('the halves share the slow files evenly', () => {
     const times = { short: { a: 4, b: 3, c: 2, d: 1 }, full: {} };
     expect(halfOf({ ...SYSTEM, files: ['b', 'a', 'd', 'c'] }, 1, times)).to.deep.equal(['a', 'd']);
@@ -38,7 +42,7 @@ describe('architecture: the runs of the tests', () => {
   });
 
   it('each file of the full run is in one part, and so is each that only the full run has in part', () => {
-    const inParts = Object.values(FULL_PARTS).flatMap(({ files }) => files);
+    const inParts = Object.values(FULL_PARTS).flatMap(({ files, isFull }) => (isFull ? files : []));
     expect(inParts.filter((file, at) => inParts.indexOf(file) < at)).to.deep.equal([]);
     const needsFullRun = (file: string) =>
       file.endsWith('.full.test.ts') || /^\s*if \(FULL_RUN\)/m.test(readFileSync(file, 'utf8'));
