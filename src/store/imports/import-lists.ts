@@ -35,8 +35,8 @@ import { memberText } from '../text-in-sql.ts';
 import { hasKeptChanges } from './import-changes.ts';
 import { countImportRows, ROW_PROGRESSES } from './import-rows.ts';
 import { IMPORT_COLUMNS, IS_SHOWN, type StoredImport } from './imports.ts';
-import { countStoppedBy } from './open-questions.ts';
-import { countWaitingOf, replacementOf } from './waiting-differences.ts';
+import { countWaitingAndStopped } from './open-questions.ts';
+import { lastSettlerOf } from './waiting-differences.ts';
 
 const task = alias(Task, 'task');
 const i = alias(FileImport, 'i');
@@ -59,11 +59,15 @@ export interface ShownImport extends StoredImport {
   readonly waitingCount: string | number;
   /** The stations whose payments its questions stop. */
   readonly stoppedCount: string | number;
-  /** For a preview: the later import that has settled its questions. */
+  /** For a preview: the later import that has settled its questions, if none of them waits. */
   readonly replacedById: string | null;
   readonly state: ImportState;
   readonly groups: readonly RowGroup[];
 }
+
+type ImportRow = Omit<ShownImport, 'state' | 'groups' | 'waitingCount' | 'stoppedCount' | 'replacedById'> & {
+  readonly settlerId: string | null;
+};
 
 export interface ImportFilter {
   readonly kind: ImportKindName | null;
@@ -105,9 +109,7 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
   const rows = (await db.many(
     sql`SELECT ${IMPORT_COLUMNS}, ${partnerName}, ${pick(order, 'orderNo')},
                ${pushNoOf(i.pushId)} ${AS.textOrNull('pushNo')}, ${hasKeptChanges(i.id)} ${AS.numeric('hasChanges')},
-               IF(${i.endTime} IS NULL, 0, ${countWaitingOf(i.id)}) ${AS.numeric('waitingCount')},
-               IF(${i.isComplete} = 1 AND ${is(i.kind, [...STOPPING_KINDS])}, ${countStoppedBy(i.id)}, 0) ${AS.numeric('stoppedCount')},
-               IF(${i.startTime} IS NULL AND ${is(i.kind, [...LEDGER_KINDS])}, ${replacementOf(i.id)}, NULL) ${AS.textOrNull('replacedById')},
+               IF(${i.startTime} IS NULL AND ${is(i.kind, [...LEDGER_KINDS])}, ${lastSettlerOf(i.id)}, NULL) ${AS.textOrNull('settlerId')},
                (SELECT MAX(${same.id}) FROM ${same.by('idx_import_undone')}
                  WHERE ${same.undoesImportId} = ${i.id} AND ${same.startTime} IS NOT NULL) ${AS.textOrNull('undoId')},
                (SELECT ${same.id} FROM ${same}
@@ -116,14 +118,21 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
                  ORDER BY ${same.startTime} IS NULL, ${same.id} DESC LIMIT 1) ${AS.textOrNull('sameFileId')}
           FROM ${i} ${joinPartner(i.partnerOrgId)} LEFT JOIN ${order} ON ${order.id} = ${i.paymentOrderId}
          WHERE ${i.id} IN (${ids}) AND ${IS_SHOWN}`,
-  )) as Omit<ShownImport, 'state' | 'groups'>[];
+  )) as ImportRow[];
+  // A statement of its own: its condition is costly to prepare, and polls of a running check do not need it.
+  const counted = rows.filter((one) => one.endTime !== null || mayStop(one) || one.settlerId !== null);
+  const counts = await countWaitingAndStopped(
+    db,
+    counted.map(({ id }) => id),
+  );
   const tasks = await db.many(
     sql`SELECT ${pick(task, 'taskCode', 'status', 'activation')},
                NOT ${mayBeAttempted(task)} ${AS.numeric('hasGivenUp')}
           FROM ${task} WHERE ${task.taskCode} IN (${rows.map(taskCodeOf)})`,
   );
   const shown: ShownImport[] = [];
-  for (const one of ids.flatMap((id) => rows.find((row) => row.id === id) ?? [])) {
+  for (const { settlerId, ...one } of ids.flatMap((id) => rows.find((row) => row.id === id) ?? [])) {
+    const open = counts.find(({ importId }) => importId === one.id);
     const found = tasks.find(({ taskCode }) => taskCode === taskCodeOf(one));
     const progress = {
       isChecked: one.isComplete === 1,
@@ -141,12 +150,18 @@ async function readImports(db: Db, ids: readonly string[]): Promise<ShownImport[
     );
     shown.push({
       ...one,
+      waitingCount: one.endTime === null ? 0 : (open?.waiting ?? 0),
+      stoppedCount: mayStop(one) ? (open?.stopped ?? 0) : 0,
+      replacedById: open === undefined ? settlerId : null,
       state,
       groups: isOfEarlierRelease ? await countImportRows(db, one.id) : (one.totals ?? []),
     });
   }
   return shown;
 }
+
+const mayStop = ({ isComplete, kind }: StoredImport): boolean =>
+  isComplete === 1 && STOPPING_KINDS.includes(kind);
 
 function taskCodeOf({ id, kind, checkNo, startTime }: StoredImport): string {
   return (startTime === null ? checkTaskOf(id, checkNo) : runTaskOf(id, kind)).taskCode;

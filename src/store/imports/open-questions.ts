@@ -5,7 +5,7 @@ import { FileImport } from '../entities/import.ts';
 import { ImportDifference } from '../entities/import-difference.ts';
 import { PropStation } from '../entities/partner.ts';
 import { AS, alias, isNot, pick, type Statement, sql } from '../statement.ts';
-import { IS_WAITING } from './waiting-differences.ts';
+import { IS_WAITING, WAITING_COUNT } from './waiting-differences.ts';
 
 const d = alias(ImportDifference, 'import_diff');
 const upload = alias(FileImport, 'its_upload');
@@ -29,6 +29,19 @@ export const WAITING_STATION_IDS = sql`SELECT ${d.platformStationId} FROM ${BY_S
 
 export function countStoppedBy(importId: Statement): Statement {
   return sql`(SELECT COUNT(DISTINCT ${d.platformStationId}) FROM ${BY_STATION} WHERE ${d.importId} = ${importId} AND ${STOPS})`;
+}
+
+/**
+ * For each of these imports in which something waits. An ended import may have a settled line for each of its rows,
+ * which the index leaves out.
+ */
+export async function countWaitingAndStopped(db: Db, importIds: readonly string[]) {
+  if (importIds.length === 0) return [];
+  return db.many(
+    sql`SELECT ${pick(d, 'importId')}, ${WAITING_COUNT} ${AS.numeric('waiting')},
+               COUNT(DISTINCT IF(${mayStopPayment(d)}, ${d.platformStationId}, NULL)) ${AS.numeric('stopped')}
+          FROM ${BY_STATION} WHERE ${d.importId} IN (${importIds}) AND ${IS_WAITING} GROUP BY ${d.importId}`,
+  );
 }
 
 export async function listStoppedBy(db: Db, importId: string): Promise<string[]> {

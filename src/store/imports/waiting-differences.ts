@@ -105,7 +105,7 @@ export async function findLastLineNo(db: Db, importId: string): Promise<number> 
 }
 
 /** A stored roof counts once, however many lines it has. Any other row counts by itself. */
-const WAITING_COUNT = sql`COUNT(DISTINCT COALESCE(${d.platformStationId}, 0),
+export const WAITING_COUNT = sql`COUNT(DISTINCT COALESCE(${d.platformStationId}, 0),
   IF(${d.platformStationId} IS NULL, CONCAT(${d.rowNo}, ' ', ${d.stationNo}), ''))`;
 
 /** Oldest first. */
@@ -117,18 +117,11 @@ export function countWaitingByImport(db: Db) {
   );
 }
 
-/** An ended import may have a settled line for each of its rows, which the index leaves out. */
-export function countWaitingOf(importId: Statement): Statement {
-  return sql`(SELECT ${WAITING_COUNT} FROM ${d.by('idx_import_difference_settled')}
-    WHERE ${d.importId} = ${importId} AND ${IS_WAITING})`;
-}
-
-/** The latest started import that has settled questions of this one, if none of them waits. */
-export function replacementOf(importId: Statement): Statement {
+/** The latest started import that has settled questions of this one. */
+export function lastSettlerOf(importId: Statement): Statement {
   const later = alias(FileImport, 'later');
-  return sql`IF(${countWaitingOf(importId)} > 0, NULL,
-    (SELECT MAX(${later.id}) FROM ${d.by('PRIMARY')} STRAIGHT_JOIN ${later} ON ${later.id} = ${d.settledBy}
-      WHERE ${d.importId} = ${importId} AND ${later.id} > ${importId} AND ${later.startTime} IS NOT NULL))`;
+  return sql`(SELECT MAX(${later.id}) FROM ${d.by('PRIMARY')} STRAIGHT_JOIN ${later} ON ${later.id} = ${d.settledBy}
+    WHERE ${d.importId} = ${importId} AND ${later.id} > ${importId} AND ${later.startTime} IS NOT NULL)`;
 }
 
 export function listWaitingOf(db: Db, importId: string) {
