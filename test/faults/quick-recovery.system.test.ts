@@ -27,6 +27,7 @@ import { KILLABLE, untilKilledAt } from '../support/faults/killed-process.ts';
 import { switchPrimary } from '../support/faults/planned-switch.ts';
 import { startTcpProxy, type TcpProxy } from '../support/faults/tcp-proxy.ts';
 import { makeRoofs, type Roofs } from '../support/rows/roofs.ts';
+import { sizeOf } from '../support/run/full-run.ts';
 import { removeSmallStack, startSmallStack } from '../support/servers/small-stack.ts';
 import {
   ADMIN_TOKEN,
@@ -44,7 +45,7 @@ import {
 } from '../support/system/worker-process.ts';
 
 const [INSTANCE, NEW_PRIMARY] = ['recovery', 'recovery-new'];
-const STATIONS = 600;
+const STATIONS = sizeOf({ short: 300, full: 600 });
 const DONE_DEADLINE_MS = 120_000;
 const ROLES = ['worker', 'scheduler'] as const;
 const LONG_LEASES = Object.fromEntries(
