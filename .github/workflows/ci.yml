@@ -1,4 +1,4 @@
-# These jobs have not run on GitHub yet. `.ci/run` runs the first three in one go, and has passed on Debian 12.
+# These jobs have not run on GitHub yet. `.ci/run` runs the first three without the long system tests, and has passed on Debian 12.
 name: CI
 
 on:

@@ -1,7 +1,7 @@
 /**
- * Decides how much a test does. The short run (`npm test`, `npm run test:system`) must be fast; `npm run test:full` sets
- * ROOFTALLY_TEST_FULL and may take long. Only the full run has the tests that compare durations, which fail on a busy
- * machine, and those that need a failover or much data.
+ * Decides how much a test does. The short run (`npm test`, `npm run test:system`) must be fast; `npm run test:full` may
+ * take long, and sets ROOFTALLY_TEST_FULL in all parts but `long`. Only the full run has the tests that compare
+ * durations, which fail on a busy machine, and those that need a failover or much data.
  */
 
 export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
