@@ -61,12 +61,12 @@ const LONG: Run = {
   checks: [['build:console']],
   files: filesOfAll([
     // Walks through the browser. Their money stories also have tests without one.
-    'console/{company,first-day,proposals}.system',
-    '{household-events,ledger,payees,register}/console.system',
+    'console/{company,console,first-day,import-questions,proposals}.system',
+    '{household-events,ledger,payees,register,statements}/console.system',
     '{imports,ledger,overview,owed,partners,pushes,stations}/**/*-console.system',
     'payments/{overpayments,results,selection}/*-console.system',
     'payments/lists/{list-preview,paying-to-payees,payment-list}-console.system',
-    '{examples,reports}/company.system',
+    'examples/company.system',
     'overview/month-steps.system',
     'rent-plans/bill-page.system',
     // Properties on the database. Their counterexamples are example tests.
@@ -75,10 +75,11 @@ const LONG: Run = {
     'payments/audit/changes.property.system',
     'reports/same-figures.property',
     'stations/{ledger-export,review/random-words}.property',
-    // Rows that are read among many, and the start of a data folder.
-    'api/large-lists.system',
-    'growth/*.system',
-    'start/start-command.system',
+    // These move no money: previews of sample files, lists and reports, and ways to start.
+    'imports/{receipts/receipts,sample-cases}.system',
+    '{api/large-lists,examples/every-get}.system',
+    '{growth,reports}/*.system',
+    'start/{https,stages,start,start-command}.system',
   ]),
 };
 
