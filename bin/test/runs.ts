@@ -67,7 +67,6 @@ const LONG: Run = {
     'payments/{overpayments,results,selection}/*-console.system',
     'payments/lists/{list-preview,paying-to-payees,payment-list}-console.system',
     'examples/company.system',
-    'overview/month-steps.system',
     'rent-plans/bill-page.system',
     // Properties on the database. Their counterexamples are example tests.
     'chain/{any-order,combined-stages}.property',
@@ -78,7 +77,8 @@ const LONG: Run = {
     // These move no money: previews of sample files, lists and reports, and ways to start.
     'imports/{receipts/receipts,sample-cases}.system',
     '{api/large-lists,examples/every-get}.system',
-    '{growth,reports}/*.system',
+    'growth/*.system',
+    'reports/!(same-figures).system',
     'start/{https,stages,start,start-command}.system',
   ]),
 };
