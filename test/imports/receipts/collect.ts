@@ -2,13 +2,11 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import { withStore } from '../../../src/cli/database.ts';
 import { PROJECT_FOLDER } from '../../../src/cli/folders.ts';
-import { pollPauseMs } from '../../../src/domain/polling.ts';
 import type { Stack } from '../../../src/stack/embedded-stack.ts';
-import { type Answer, type Ask, clientOf } from '../../releases/client.ts';
+import { type Answer, type Ask, askUntil, clientOf } from '../../releases/client.ts';
 import { addUser, PASSWORD } from '../../support/api/users.ts';
 import { TEST_KEYS_SETTING } from '../../support/rows/payees.ts';
 import { ADMIN_TOKEN } from '../../support/system/rooftally.ts';
@@ -18,8 +16,6 @@ import { LIKELY, type Receipts } from './receipts-file.ts';
 import { listUploads, type Upload } from './uploads.ts';
 
 const FIXED_DATE = '2026-12-15';
-const CHECK_DEADLINE_MS = 120_000;
-const POLL_PAUSE_MAX_MS = 1_000;
 /** These differ between installations. */
 const GENERATED = ['reference', 'orderBillId', 'platformStationId', 'projectCompanyId', 'orderNo'];
 /** `rentPlan` and `billedMonths` say what is written from these. */
@@ -84,7 +80,11 @@ async function check(ask: Ask, upload: Upload, office: Office | undefined, query
   const sent = kind === 'results' ? filledIn(file, office!) : file;
   const path = `/imports/${(await ask(`/imports?kind=${kind}${subjectOf(upload, office)}${query}`, sent)).id}`;
   if (answers) await ask(`${path}/checks`, { answers });
-  const { state, refusal, questions, warnings } = await untilChecked(ask, path);
+  const { state, refusal, questions, warnings } = await askUntil(
+    ask,
+    path,
+    (one) => one.state !== 'CHECKING',
+  );
   const rows =
     state === 'CHECKED'
       ? (await ask(`${path}/rows?limit=200`)).items.map(describeRow)
@@ -95,17 +95,6 @@ async function check(ask: Ask, upload: Upload, office: Office | undefined, query
     ...questions.map(describeQuestion).sort(),
     ...warnings.map((text: string) => `WARNING ${text}`).sort(),
   ];
-}
-
-/** Polls at the console's pace. Several uploads wait for one worker, and quicker polls would cost more than their checks. */
-async function untilChecked(ask: Ask, path: string): Promise<Answer> {
-  const endMs = performance.now() + CHECK_DEADLINE_MS;
-  for (let round = 0; performance.now() < endMs; round++) {
-    await pause(pollPauseMs(round, POLL_PAUSE_MAX_MS));
-    const shown = await ask(path);
-    if (shown.state !== 'CHECKING') return shown;
-  }
-  throw new Error(`${path} was not checked within ${CHECK_DEADLINE_MS} ms`);
 }
 
 function describeQuestion({ code, rows, answer, items = [] }: Answer): string {
